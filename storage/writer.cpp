@@ -364,7 +364,7 @@ void writer::commit_group(std::size_t last) {
     }
     const auto& error = done.error();
     if (!error.batch || *error.batch >= group.size()) {
-      if (error.code != error_code::disk_full && !fatal_)
+      if (!pauses_writing(error.code) && !fatal_)
         fatal_ = error;
       finish(last, &error);
       return;

@@ -48,6 +48,7 @@ struct replica_reads;
 namespace touchline::nodes {
 
 class background_thread;
+class fallback_socket;
 
 class side_read_worker;
 class span_exporter;
@@ -179,6 +180,9 @@ private:
   tl::expected<void, refusal> listen(const cluster_node_setup& setup);
   tl::expected<void, refusal> wait_until_leading();
   void open_door();
+  void start_fallback_socket();
+  tl::expected<void, refusal> begin_life(bool accepts_loss);
+  void retry_refused_writes(int64_t now_ms);
   void write_snapshots();
   bool wait_for_actors();
   void leave_handlers_running();
@@ -215,6 +219,11 @@ private:
   processor_load load_;
   uint32_t partitions_ = 0;
   std::atomic<bool> wants_restart_ = false;
+  std::shared_ptr<fallback_socket> fallback_;
+  /// What a full disk has kept it from writing, and when it last tried again.
+  std::atomic<bool> is_door_unwritten_ = false;
+  bool is_life_unwritten_ = false;
+  int64_t retried_ms_ = 0;
   uint16_t port_ = 0;
   bool tls_ = false;
   bool has_door_ = false;

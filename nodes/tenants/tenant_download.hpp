@@ -18,6 +18,15 @@ tl::expected<std::vector<std::string>, refusal> tenants_to_download(league_acces
 tl::expected<std::string, refusal> download_tenants(league_access& access,
                                                     const std::vector<std::string>& tenants);
 
+/// The same for a store whose reads see all that is committed. It asks no entity, so it also works
+/// while the partitions are paused.
+tl::expected<std::string, refusal> download_stored_tenants(const storage::store& from,
+                                                           uint32_t partitions,
+                                                           const std::vector<std::string>& tenants);
+
+/// Gives the flows in progress some time to end, so that a download has their results.
+void settle_for_download(league_access& access);
+
 /// The file of these tenants in a store. Every message that it records as handled, it also records
 /// as sent. NOT_FOUND if they have no entities.
 tl::expected<std::string, refusal> write_tenant_file(const storage::store& from,

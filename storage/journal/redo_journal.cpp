@@ -391,6 +391,18 @@ result<std::string> redo_journal::read_at(std::uint64_t offset, std::size_t byte
   return out;
 }
 
+result<void> redo_journal::check_last_record() const {
+  if (kept_.empty())
+    return {};
+  const auto head = read_range(descriptor_.get(), file_, kept_.back().offset, head_bytes);
+  if (!head
+      || (head->size() == head_bytes
+          && number_at<std::uint64_t>(std::string_view{*head}.substr(8)) == kept_.back().number))
+    return {};
+  return tl::make_unexpected(storage_error{
+    error_code::damaged, "the file " + file_.string() + " was overwritten while it was in use"});
+}
+
 std::uint64_t redo_journal::newest_beyond(std::uint64_t eighths) const noexcept {
   std::uint64_t newest = 0;
   auto left = used_;

@@ -104,6 +104,11 @@ public:
   /// Reads bytes of a record that has not been released.
   result<std::string> read_at(std::uint64_t offset, std::size_t bytes) const;
 
+  /// Fails with `damaged` if the file no longer has the last record that is still needed.
+  result<void> check_last_record() const;
+
+  int descriptor() const noexcept { return descriptor_.get(); }
+
   /// The number of the last record.
   std::uint64_t last() const noexcept { return last_; }
 

@@ -70,6 +70,8 @@ void lmdb_copy::remove_files(const data_directory& directory) noexcept {
 }
 
 result<void> lmdb_copy::create() {
+  if (auto intact = source_.check_files(); !intact)
+    return intact;
   const auto& directory = source_.directory();
   const auto folder = copy_folder(directory);
   const auto file = folder / directory.data_file().filename();
@@ -121,11 +123,20 @@ result<std::uint64_t> lmdb_copy::replace_source(changed_rows changes,
   const auto& directory = source_.directory();
   for (const auto& target : {directory.reader_table_file(), directory.data_file()}) {
     before_step();
-    if (std::rename((copy_folder(directory) / target.filename()).c_str(), target.c_str()) != 0)
-      return tl::make_unexpected(system_error(errno, "replace", target));
+    // A file that somebody else has put there must not be replaced.
+    if (auto intact = source_.check_files(); !intact)
+      return tl::make_unexpected(std::move(intact.error()));
+    if (target == directory.data_file())
+      source_.forget_data_file();
+    if (std::rename((copy_folder(directory) / target.filename()).c_str(), target.c_str()) != 0) {
+      auto why = system_error(errno, "replace", target);
+      source_.watch_data_file();
+      return tl::make_unexpected(std::move(why));
+    }
   }
   const auto new_bytes = file_bytes_of(env_);
   env_ = source_.switch_to(env_);
+  source_.watch_data_file();
   has_replaced_ = true;
   return old->file_bytes - std::min(old->file_bytes, new_bytes);
 }

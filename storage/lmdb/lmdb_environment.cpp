@@ -25,6 +25,12 @@ constexpr std::size_t cache_line_bytes = 64;
 // Reader slots of LMDB beyond our own pool, for tools that look at a live store (mdb_stat).
 constexpr unsigned spare_readers = 16;
 
+std::uint64_t last_transaction_of(MDB_env* env) noexcept {
+  MDB_envinfo info{};
+  mdb_env_info(env, &info);
+  return info.me_last_txnid;
+}
+
 } // namespace
 
 struct alignas(cache_line_bytes) lmdb_environment::slot {
@@ -156,6 +162,46 @@ result<lmdb_environment::reader> lmdb_environment::read() {
   if (rc != MDB_SUCCESS)
     return tl::make_unexpected(error(rc, "start a read transaction on"));
   return borrowed;
+}
+
+// -- the files ----------------------------------------------------------------
+
+int lmdb_environment::commit(write_transaction& txn) noexcept {
+  ++begun_commits_;
+  const auto id = mdb_txn_id(txn.get());
+  const auto rc = txn.commit();
+  if (rc == MDB_SUCCESS)
+    committed_ = id;
+  return rc;
+}
+
+void lmdb_environment::watch_data_file() {
+  int fd = -1;
+  mdb_env_get_fd(env_, &fd);
+  files_.watch(directory_.data_file(), fd);
+  committed_ = last_transaction_of(env_);
+}
+
+void lmdb_environment::forget_data_file() {
+  committed_ = 0;
+  ++replacements_;
+  files_.forget(directory_.data_file());
+}
+
+// A copy that is written over the data file leaves its inode as it is, but turns back its last
+// transaction.
+result<void> lmdb_environment::check_files() {
+  if (auto present = files_.check(); !present)
+    return present;
+  const auto replacements = replacements_.load();
+  const auto committed = committed_.load();
+  const auto borrowed = read();
+  if (!borrowed || last_transaction_of(mdb_txn_env(borrowed->txn())) >= committed
+      || replacements != replacements_)
+    return {};
+  return tl::make_unexpected(
+    storage_error{error_code::damaged, "the file " + directory_.data_file().string()
+                                         + " was overwritten with older data while it was in use"});
 }
 
 // -- growth -------------------------------------------------------------------
@@ -357,6 +403,7 @@ result<void> lmdb_environment::open(std::size_t map_bytes) {
   if (rc != MDB_SUCCESS)
     return tl::make_unexpected(error(rc, "open"));
   map_bytes_.store(map_bytes, std::memory_order_relaxed);
+  watch_data_file();
   return open_tables();
 }
 

@@ -5,6 +5,7 @@
 #include "storage/data_directory.hpp"
 #include "storage/encryption/value_cipher.hpp"
 #include "storage/layout.hpp"
+#include "storage/open_files.hpp"
 #include "storage/store.hpp"
 
 #include <lmdb.h>
@@ -121,10 +122,16 @@ public:
   result<reader> read();
 
   /// Commits a transaction while reads may be starting. Returns LMDB's code.
-  int commit(write_transaction& txn) noexcept {
-    ++begun_commits_;
-    return txn.commit();
-  }
+  int commit(write_transaction& txn) noexcept;
+
+  /// Fails with `files_lost`, or with `damaged` if the data file was overwritten. Thread safe.
+  result<void> check_files();
+
+  open_files& files() noexcept { return files_; }
+
+  /// Starts and stops checking the data file, which a compaction replaces in between.
+  void watch_data_file();
+  void forget_data_file();
 
   /// Doubles the map. Fails with `disk_full` at the limit. For the writing thread, outside of a
   /// transaction.
@@ -212,6 +219,10 @@ private:
   std::array<MDB_dbi, data_tables.size() + 1> dbis_{};
   std::atomic<bool> has_archive_ = false;
   std::atomic<std::uint64_t> begun_commits_ = 0;
+  open_files files_;
+  /// The data file has at least this transaction; 0 while the file is not checked.
+  std::atomic<std::uint64_t> committed_ = 0;
+  std::atomic<std::uint64_t> replacements_ = 0;
   std::atomic<std::size_t> map_bytes_ = 0;
   std::atomic<std::uint64_t> growths_ = 0;
 

@@ -88,6 +88,9 @@ struct lmdb_store::implementation {
 
   // -- writing ----------------------------------------------------------------
   std::unique_lock<std::mutex> take_turn();
+  result<void> check_before_writing();
+  result<void> check_writable() const;
+  void use_journal(std::optional<redo_journal> next);
   result<void> commit(std::span<const write_batch> batches, std::uint64_t release);
   result<void> transact(std::span<const write_batch> batches, std::uint64_t release);
   bool writes_meta(std::string_view key) const;
@@ -131,6 +134,7 @@ struct lmdb_store::implementation {
   std::vector<const write_batch*> encrypted_record;
   recent_flows flows;
   std::optional<storage_error> fatal;
+  std::optional<storage_error> refusal; // see refuse_writes
   std::unique_ptr<content_sums> sums; // null when nobody wants them
   std::optional<redo_journal> journal;
   journaled_fields fields;
@@ -354,14 +358,15 @@ result<void> lmdb_store::resize_journal(std::uint64_t bytes) {
 
 result<void> lmdb_store::forget_journal() {
   auto& self = *impl_;
-  auto old = std::exchange(self.journal, std::nullopt);
+  auto old = std::move(self.journal);
+  self.use_journal(std::nullopt);
   write_batch forget;
   forget.put_meta(journal_row, numbers({0, 0}));
   auto done = commit({&forget, 1});
   if (done)
     self.journal_id = self.journal_written = self.ending = 0;
   else
-    self.journal = std::move(old);
+    self.use_journal(std::move(old));
   return done;
 }
 
@@ -411,7 +416,7 @@ result<void> lmdb_store::recover_journal(const lmdb_options& options) {
   auto opened = redo_journal::open(file, self.journal_id, self.journal_written, *records);
   if (!opened)
     return tl::make_unexpected(std::move(opened.error()));
-  self.journal = std::move(*opened);
+  self.use_journal(std::move(*opened));
   for (const auto& record : *records) {
     std::vector<const write_batch*> batches;
     for (const auto& batch : record.batches)
@@ -475,7 +480,7 @@ result<void> lmdb_store::make_journal(std::uint64_t bytes) {
   auto opened = redo_journal::open(file, id, 0);
   if (!opened)
     return tl::make_unexpected(std::move(opened.error()));
-  self.journal = std::move(*opened);
+  self.use_journal(std::move(*opened));
   return {};
 }
 
@@ -484,6 +489,31 @@ result<void> lmdb_store::make_journal(std::uint64_t bytes) {
 std::unique_lock<std::mutex> lmdb_store::implementation::take_turn() {
   const std::lock_guard waiting{queue};
   return std::unique_lock{turn};
+}
+
+result<void> lmdb_store::check_writable() const {
+  return impl_->check_writable();
+}
+
+void lmdb_store::refuse_writes(storage_error why) {
+  impl_->refusal = std::move(why);
+}
+
+bool lmdb_store::has_room_for(std::uint64_t bytes) const noexcept {
+  return impl_->env.directory().has_room_for(bytes);
+}
+
+result<void> lmdb_store::implementation::check_writable() const {
+  auto intact = env.check_files();
+  if (intact && refusal)
+    return tl::make_unexpected(*refusal);
+  return intact;
+}
+
+/// Only with the turn, which the journal needs.
+result<void> lmdb_store::implementation::check_before_writing() {
+  return check_writable().and_then(
+    [this] { return journal ? journal->check_last_record() : result<void>{}; });
 }
 
 result<void> lmdb_store::commit(std::span<const write_batch> batches) {
@@ -510,6 +540,8 @@ result<void> lmdb_store::implementation::transact(std::span<const write_batch> b
   if (auto gathered = operations.gather(batches);
       !gathered || (operations.empty() && release <= journal_written))
     return gathered;
+  if (auto writable = check_before_writing(); !writable)
+    return writable;
   ending = release;
   if (journal)
     ending = overwrites_journal() ? journal->last() : std::max(release, journal->due_for_release());
@@ -759,10 +791,19 @@ storage_error lmdb_store::implementation::explain(int rc,
 
 // -- the journal --------------------------------------------------------------
 
+void lmdb_store::implementation::use_journal(std::optional<redo_journal> next) {
+  journal = std::move(next);
+  if (journal)
+    env.files().watch(env.directory().journal_file(), journal->descriptor());
+  else
+    env.files().forget(env.directory().journal_file());
+}
+
 result<bool> lmdb_store::journal(std::span<const write_batch* const> batches) {
   auto& self = *impl_;
   const auto turn = self.take_turn();
-  if (!self.appends || self.fatal)
+  // The commit that follows reports the error.
+  if (!self.appends || self.fatal || !self.check_before_writing())
     return false;
   if (self.env.cipher() && !self.encrypt_for_journal(batches))
     return false;
@@ -880,6 +921,8 @@ result<void> lmdb_store::scrub_logs() {
 
 /// Moves the entries that are still needed to LMDB. Removes a journal that the store has given up.
 result<void> lmdb_store::implementation::release_journal() {
+  if (auto intact = env.check_files(); !intact)
+    return intact;
   if (!journal) {
     const auto file = env.directory().journal_file();
     std::error_code failed;

@@ -130,6 +130,16 @@ public:
   result<void> commit(std::span<const write_batch> batches) override;
   result<bool> journal(std::span<const write_batch* const> batches) override;
 
+  /// Fails with `files_lost`, with `damaged` if the data file was overwritten, or with the error of
+  /// `refuse_writes`. Every write begins with this check.
+  result<void> check_writable() const override;
+
+  /// Makes all further writes fail. Nobody else may use the store meanwhile.
+  void refuse_writes(storage_error why);
+
+  /// See `data_directory::has_room_for`.
+  bool has_room_for(std::uint64_t bytes) const noexcept;
+
   result<read_progress> read_log(std::string_view group, std::uint64_t from,
                                  const read_limits& limits,
                                  const record_visitor& visit) const override;

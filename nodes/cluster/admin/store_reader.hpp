@@ -2,13 +2,20 @@
 // the file that have to come from the disk, hold up neither the node nor its replicas.
 #pragma once
 
+#include "nodes/cluster/admin/paused_content.hpp"
 #include "nodes/cluster/peers/peer_actor.hpp"
 #include "nodes/cluster/replicas/replicated_log.hpp"
 
 #include <caf/event_based_actor.hpp>
 
+#include <map>
 #include <memory>
 #include <string>
+#include <vector>
+
+namespace touchline::nodes {
+class StoreQuery;
+} // namespace touchline::nodes
 
 namespace touchline::cluster {
 
@@ -17,6 +24,11 @@ namespace touchline::cluster {
 struct store_question {
   uint32_t partition = 0;
   std::string query;
+  /// Only while the partition has no leader: the nodes of its voters, whether this node's replica
+  /// is paused, and the connections to the other voters.
+  std::vector<uint32_t> voters = {};
+  bool is_paused = false;
+  std::vector<caf::actor> others = {};
 };
 
 /// Questions that wait at most; one more is answered with OVERLOADED.
@@ -36,7 +48,15 @@ public:
   void on_exit() override;
 
 private:
+  struct paused_poll;
+
   caf::result<Reply> serve(const store_question& x);
+  Reply answer_from(const storage::store& from, const nodes::StoreQuery& query,
+                    uint32_t partition) const;
+  storage::result<paused_replica> read_paused(const store_question& x);
+  void serve_without_leader(const store_question& x, const nodes::StoreQuery& query,
+                            const refusal& why, caf::response_promise promise);
+  void end_poll(paused_poll& poll);
 
   std::shared_ptr<const peer_environment> connections_;
   std::shared_ptr<const replica_table> replicas_;
@@ -46,6 +66,7 @@ private:
   const actors::clock& time_;
   caf::actor background_;
   size_t waiting_ = 0;
+  paused_content paused_{store_};
 };
 
 } // namespace touchline::cluster

@@ -165,6 +165,8 @@ private:
   /// Forgets everything and begins anew from the disk, behind what is being written.
   void restart(const std::string& why);
   void stop(const storage::storage_error& why);
+  void take_disk_failure(const disk_failure& x);
+  void try_to_resume();
   void leave_core(const refusal& why);
 
   // -- consensus ----------------------------------------------------------------------------------
@@ -283,7 +285,10 @@ private:
   std::unique_ptr<consensus::core> core_;
   std::string failure_;
   bool disk_full_ = false;
+  bool files_lost_ = false;
   bool disk_failed_ = false;
+  /// The nodes of its committed voters when it last stopped.
+  std::vector<uint32_t> last_voters_;
   /// What it has contradicts itself, or what the others have committed.
   bool damaged_ = false;
 
