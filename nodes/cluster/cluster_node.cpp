@@ -269,7 +269,7 @@ tl::expected<void, refusal> cluster_node::open(const cluster_node_setup& setup) 
 }
 
 tl::expected<void, refusal> cluster_node::check_schema(const cluster_node_setup& /*setup*/) {
-  const auto changes = cluster::compare_with_stored_schema(cluster::stored_schema(*store_));
+  const auto changes = cluster::compare_with_stored_schema(cluster::stored_map(*store_).schema());
   if (changes.breaking.empty())
     return {};
   return tl::unexpected<refusal>{
