@@ -4,11 +4,6 @@
 
 #include "nodes/cluster/membership/cluster_map.hpp"
 
-#include "messages/runtime/revision.hpp"
-#include "nodes/application/installed_application.hpp"
-#include "nodes/cluster/membership/map_revisions.hpp"
-#include "nodes/cluster/peers/wire_origin.hpp"
-
 #include <algorithm>
 #include <map>
 #include <set>
@@ -165,96 +160,4 @@ BOOST_AUTO_TEST_CASE(removals_are_remembered_up_to_a_bound) {
     map = *with_node(std::move(map), node_of(3, i), true);
   BOOST_TEST(map.removed_size() == 256);
   BOOST_TEST(is_removed(map, node_of(3, 399)));
-}
-
-BOOST_AUTO_TEST_CASE(a_new_revision_waits_for_the_last_node_and_for_the_operator) {
-  for (const uint32_t before : {1U, 2U}) {
-    BOOST_TEST_INFO_SCOPE("from revision " << before);
-    // As the release wrote it.
-    auto map = map_of(3);
-    map.clear_revision();
-    map.set_messages(before == 1 ? 0 : 149);
-    for (auto& node : *map.mutable_node())
-      node.set_version(before == 1 ? "0.1.0" : "0.2.0");
-    Node upgraded;
-    for (uint32_t id = 1; id <= 3; ++id) {
-      upgraded = *find_node(map, id);
-      upgraded.set_version("0.3.0");
-      auto early = with_finished_upgrade(map, upgraded);
-      BOOST_TEST_REQUIRE(!early.has_value());
-      BOOST_TEST(early.error().text.starts_with("Node " + std::to_string(id)));
-      map = *with_node(std::move(map), upgraded, false);
-      BOOST_TEST(finished_revision(map) == before);
-      BOOST_TEST(required_revision(map) <= before);
-    }
-    map = with_finished_upgrade(map, upgraded).value();
-    BOOST_TEST(finished_revision(map) == 3U);
-    BOOST_TEST(required_revision(map) == 3U);
-    BOOST_TEST(with_finished_upgrade(map, upgraded)->version() == map.version());
-  }
-}
-
-BOOST_AUTO_TEST_CASE(a_standalone_directory_waits_for_the_operator_from_revision_4_on) {
-  for (const auto* version : {"0.2.0", "0.3.0"}) {
-    auto self = node_of(1);
-    self.set_version(version);
-    auto map = newborn_map({}, 1, partitions, self, "key");
-    self.set_version("0.4.0");
-    map = with_node(map, self, false).value();
-    BOOST_TEST(standalone_revision(map) == 3U);
-    BOOST_TEST(standalone_revision(with_finished_upgrade(map, self).value()) == 4U);
-  }
-}
-
-BOOST_AUTO_TEST_CASE(a_new_cluster_uses_its_founders_revision_and_rejects_older_nodes) {
-  auto founder = node_of(1);
-  founder.set_version("0.3.0");
-  const auto map = newborn_map("trial", 3, partitions, founder, "key");
-  BOOST_TEST(finished_revision(map) == 3U);
-  BOOST_TEST(required_revision(map) == 3U);
-}
-
-namespace {
-
-/// The revisions of an application that began on Touchline 0.3, with the league's version numbers.
-struct younger_application {
-  younger_application() {
-    install_revisions({{1, "0.0.0", touchline_0_3}, {2, "0.2.0", touchline_0_3}});
-  }
-  younger_application(const younger_application&) = delete;
-  younger_application& operator=(const younger_application&) = delete;
-  ~younger_application() { install_revisions(nodes::installed_application().revisions); }
-
-  static Node running(uint32_t id, const std::string& version) {
-    auto x = node_of(id);
-    x.set_version(version);
-    x.set_messages(1'000);
-    return x;
-  }
-};
-
-} // namespace
-
-BOOST_FIXTURE_TEST_CASE(another_applications_first_upgrade_is_gated_until_it_is_finished,
-                        younger_application) {
-  auto map = newborn_map("trial", 3, partitions, running(1, "0.1.0"), "key");
-  // Node 2 joins, both are upgraded, both are rolled back, and both are upgraded again.
-  for (const auto* version : {"0.1.0", "0.2.0", "0.1.0", "0.2.0"})
-    for (const uint32_t id : {2U, 1U}) {
-      map = with_node(std::move(map), running(id, version), false).value();
-      BOOST_TEST(finished_revision(map) == 1U);
-      BOOST_TEST(required_revision(map) == 1U);
-    }
-  const auto mixed = with_node(map, running(2, "0.1.0"), false).value();
-  BOOST_TEST(!with_finished_upgrade(mixed, running(1, "0.2.0")).has_value());
-  map = with_finished_upgrade(map, running(1, "0.2.0")).value();
-  BOOST_TEST(finished_revision(map) == 2U);
-  BOOST_TEST(required_revision(map) == 2U);
-}
-
-BOOST_AUTO_TEST_CASE(only_touchline_0_1_does_not_send_the_origin_of_commands) {
-  BOOST_TEST(!carries_origin(1));
-  BOOST_TEST(carries_origin(2));
-  const younger_application installed;
-  BOOST_TEST(carries_origin(1));
 }

@@ -190,7 +190,7 @@ describe('the bank', { skip }, () => {
 
   test('is upgraded node by node, and can be rolled back until the upgrade is finished', async () => {
     project.edit('bank.proto', /(message Deposit [^]*?cents = 2;)/, '$1\n  string memo = 3 [(touchline.since) = 3];');
-    project.edit('main.cpp', 'bank_application()', 'bank_application().revision(3, "1.2.0", touchline::touchline_0_4).version("1.2.0")');
+    project.edit('main.cpp', 'bank_application()', 'bank_application().revision(3, "1.2.0").version("1.2.0")');
     project.compile('bank');
     copyFileSync(path.join(project.build, 'bank'), inFolder('bank-2'));
     const replace = async (id, version) => {

@@ -2,12 +2,13 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { copyFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, describe, test } from 'node:test';
-import { eventually } from '../../support/cluster/real_cluster.mjs';
+import { eventually, pause } from '../../support/cluster/real_cluster.mjs';
 import { freePorts } from '../../support/free_ports.mjs';
 import { Installed } from '../packaging/installed.mjs';
-import { Project, skip, succeed, useCompilerCache } from './project.mjs';
+import { attempt, Project, skip, succeed, useCompilerCache } from './project.mjs';
 
 const ids = [1, 2, 3];
 const password = 'correct horse battery staple\n';
@@ -39,15 +40,17 @@ describe('the booking example', { skip }, () => {
     return child;
   }
 
-  async function kill(name) {
+  async function stop(name, signal) {
     const { child, ended } = processes.get(name);
     processes.delete(name);
-    child.kill('SIGKILL');
+    child.kill(signal);
     await ended;
   }
 
-  async function start(nodes) {
-    for (const id of nodes) launch(id, program(), ['node', '--id', `${id}`, '--config', 'booking.conf']);
+  const kill = name => stop(name, 'SIGKILL');
+
+  async function start(nodes, file = program()) {
+    for (const id of nodes) launch(id, file, ['node', '--id', `${id}`, '--config', 'booking.conf']);
     for (const port of httpPorts)
       await eventually(
         () =>
@@ -60,11 +63,11 @@ describe('the booking example', { skip }, () => {
   }
 
   /** Tries the nodes in turn under one id, until the answer is final. */
-  function ask(method, target, body) {
+  function ask(method, target, body, bearer = token) {
     let turn = ++commands;
     const headers = {
       'content-type': 'application/json',
-      authorization: `Bearer ${token}`,
+      authorization: `Bearer ${bearer}`,
       'idempotency-key': `c${turn}`
     };
     const request = async () => {
@@ -198,5 +201,116 @@ describe('the booking example', { skip }, () => {
     for (const id of ids) assert.equal(Number((await ask('GET', 'customers/ann/spending')).cents), 200_000, `${id}`);
     await untilReleased('macbeth');
     assert.equal((await ask('GET', 'bookings/expiring-40')).reason, 'The hold has expired.');
+  });
+
+  /** Builds the sources as they are now, and returns the path of a copy of the program. */
+  function release(name) {
+    project.compile('booking');
+    const file = path.join(project.folder, name);
+    copyFileSync(program(), file);
+    return file;
+  }
+
+  /** Declares a revision as the guide says, with a new first step that leaves its number in `reason`. */
+  function revise(number, version) {
+    project.edit('main.cpp', ', argc', `.revision(${number}, "${version}")$&`);
+    project.edit(
+      'workflow.cpp',
+      '  const auto held =',
+      `  if (w.since(${number})) {
+    co_await w.sleep(std::chrono::milliseconds{1});
+    w.status().set_reason("${number}");
+  }\n$&`
+    );
+    return release(`booking-${version}`);
+  }
+
+  test('goes through two upgrades and a rollback under load, and refuses nothing', async () => {
+    await Promise.all(ids.map(id => stop(id, 'SIGTERM')));
+    const first = release('booking-first');
+    const second = revise(2, '1.1.0');
+    const third = revise(3, '1.2.0');
+    await start(ids, first);
+    const run = (file, ...words) => attempt(file, [...words, '--config', 'booking.conf'], { cwd: project.folder });
+    const service = succeed(
+      first,
+      ['token', 'create', 'kiosk', '--allow', 'booking.hold,booking.pay', '--config', 'booking.conf'],
+      { cwd: project.folder }
+    ).trim();
+    await open('tempest', { seats: 100_000 });
+
+    // Each booking stays open for a while, and one in five until the very end.
+    const held = [];
+    const refusals = [];
+    let started = 0;
+    let paid = 0;
+    let isLoading = true;
+    async function expectStage(stage, method, target, body) {
+      const answer = await ask(method, `bookings/${target}`, body, service);
+      if (answer.stage !== stage) refusals.push({ target, answer });
+      return answer;
+    }
+    const holdOne = name => expectStage('HELD', 'PUT', name, { show: 'tempest', seats: 1, customer: 'bea' });
+    async function payOne(name) {
+      await expectStage('CONFIRMED', 'POST', `${name}/payment`, { card: name, customer: 'bea' });
+      ++paid;
+    }
+    async function load() {
+      let previous;
+      while (isLoading) {
+        const name = `upgrade-${++started}`;
+        const staysOpen = started % 5 === 0;
+        await holdOne(name);
+        if (previous) await payOne(previous);
+        previous = staysOpen ? undefined : name;
+        if (staysOpen) held.push(name);
+        await pause(50);
+      }
+      if (previous) held.push(previous);
+    }
+    const loading = Promise.all([load(), load()]);
+
+    async function replace(nodes, file) {
+      for (const id of nodes) {
+        await stop(id, 'SIGTERM');
+        await start([id], file);
+        const base = `http://127.0.0.1:${httpPorts[id - 1]}`;
+        await eventually(async () => (await fetch(`${base}/readyz?scope=node`)).ok, `node ${id} has caught up`);
+        const before = paid;
+        await eventually(() => paid > before + 5, 'bookings are paid');
+      }
+    }
+    async function newestStep() {
+      const name = `upgrade-${++started}`;
+      const { reason } = await holdOne(name);
+      held.push(name);
+      return reason ?? '';
+    }
+    async function finish(file, step) {
+      await eventually(() => run(file, 'upgrade', 'finish').status === 0, 'the upgrade is finished');
+      await eventually(async () => (await newestStep()) === step, 'new workflows take the new step');
+    }
+
+    try {
+      assert.match(run(second, 'upgrade', 'check').text, /keeps working.*can use this/su);
+      await replace(ids, second);
+      assert.equal(await newestStep(), '');
+      await replace(ids, first);
+      await replace(ids, second);
+      await finish(second, '2');
+
+      assert.match(run(first, 'upgrade', 'check').text, /The data use revision 2.*cannot use this/su);
+      await replace(ids, third);
+      assert.equal(await newestStep(), '2');
+      await finish(third, '3');
+    } finally {
+      isLoading = false;
+      await loading;
+    }
+    for (const name of held) await payOne(name);
+    assert.deepEqual(refusals, []);
+    assert.equal((await ask('GET', 'shows/tempest')).sold, started);
+    assert.equal((await payments('upgrade-')).length, started);
+    assert.deepEqual((await ask('GET', 'cluster/dead-letters')).dead_letters, []);
   });
 });

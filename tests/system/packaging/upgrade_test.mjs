@@ -43,7 +43,8 @@ test('the data directory of the first release is understood and not changed', ()
 for (const [archive, directory] of [
   ['29d063c-one.tar.xz', '.'],
   ['2c41290-office.tar.xz', 'data'],
-  ['6b91ff90-demo.tar.xz', 'data']
+  ['6b91ff90-demo.tar.xz', 'data'],
+  ['89018977-demo.tar.xz', 'data']
 ])
   test(`the events in ${archive} still give the states that the release stored`, () => {
     const { stdout, stderr } = check('--data-dir', path.join(unpacked(archive), directory));

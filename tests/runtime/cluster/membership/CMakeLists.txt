@@ -1,5 +1,6 @@
-# Zones, replicas that move, and the number of partitions.
+# Zones, revisions, replicas that move, and the number of partitions.
 touchline_tests(zone_tests TESTS zone_placement_test zone_safety_test zone_settings_test LINKS touchline_installed_league)
+touchline_test(map_revisions_test SOURCES map_revisions_test.cpp LINKS touchline_installed_league)
 
 touchline_node_test(former_member_test former_member_test.mjs LABELS cluster)
 touchline_node_test(node_removal_test node_removal_test.mjs LABELS cluster)
