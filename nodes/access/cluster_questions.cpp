@@ -5,6 +5,9 @@
 #include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/security/authentication.hpp"
 
+#include <pwd.h>
+#include <unistd.h>
+
 #include <utility>
 
 namespace touchline::nodes {
@@ -161,6 +164,22 @@ operator_result<done> cluster_questions::set_log_level(uint32_t node, const std:
   question.mutable_admin()->mutable_log_level()->set_node(node);
   question.mutable_admin()->mutable_log_level()->set_level(level);
   return act(std::move(question));
+}
+
+std::string user_and_host() {
+  char host[256] = "?";
+  ::gethostname(host, sizeof host - 1);
+  // NOLINTNEXTLINE(concurrency-mt-unsafe): one thread asks.
+  const auto* user = ::getpwuid(::getuid());
+  return (user ? std::string{user->pw_name} : std::to_string(::getuid())) + '@' + host;
+}
+
+operator_result<cluster::TimeConfirmation> cluster_questions::confirm_time() {
+  Request question;
+  question.mutable_admin()->mutable_confirm_time();
+  return ask(std::move(question)).map([](Reply reply) {
+    return answer_of(reply, std::move(*reply.mutable_admin()->mutable_confirmed_time()));
+  });
 }
 
 operator_result<cluster::SnapshotBegun> cluster_questions::snapshot() {

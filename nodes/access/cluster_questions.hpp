@@ -37,6 +37,9 @@ struct done {
   std::string note;
 };
 
+/// How the audit log names the user and the machine of this process: "ada@laptop".
+std::string user_and_host();
+
 /// Asks as somebody. Every question goes to one node, which asks the others; when that node dies,
 /// the next question goes to another one. Refusals: UNAUTHENTICATED and FORBIDDEN say who may,
 /// NOT_FOUND that there is no such entity or node, UNAVAILABLE that nobody answered within the
@@ -102,6 +105,9 @@ public:
 
   /// Sets what a node logs: trace, debug, info, warning, error, off.
   operator_result<done> set_log_level(uint32_t node, const std::string& level);
+
+  /// Every node that has the time of the node that is asked trusts it from now on.
+  operator_result<cluster::TimeConfirmation> confirm_time();
 
   /// Every entity in memory writes a snapshot, and every node cuts its logs. Begun when this
   /// returns.

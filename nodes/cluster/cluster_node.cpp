@@ -404,8 +404,7 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   caf_config_ = setup.id == 0 && setup.has_door ? make_client_caf_config(config, {}, {}, {})
                                                 : make_caf_config(config, setup.id);
   system_ = std::make_unique<caf::actor_system>(*caf_config_);
-  clock_ = std::make_unique<cluster::clock_watch>(actors::system_clock(), *store_,
-                                                  config.runtime.clock_trust_delay_ms);
+  clock_ = std::make_unique<cluster::clock_watch>(actors::system_clock(), *store_, config.runtime);
   writer_ = std::make_unique<storage::writer>(
     *store_,
     [replicas = replicas_](std::span<const storage::commit_token> tokens,
@@ -462,6 +461,7 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   peer_environment_->routes = &runtime_->routes();
   peer_environment_->replicas = replicas_;
   peer_environment_->time = x.time;
+  peer_environment_->entity_time = &runtime_->time();
   peer_environment_->self = x.self;
   environment_ = std::make_shared<cluster::node_environment>();
   auto& env = *environment_;

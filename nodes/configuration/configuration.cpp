@@ -77,6 +77,7 @@ void read_node(settings_file& file, configuration& out) {
   from.optional_time("idle-timeout", 1, a_day_ms, runtime.idle_ms);
   from.optional_number("max-active-entities", 16, 10'000'000, runtime.max_active_entities);
   from.optional_time("clock-trust-delay", 0, 30 * a_day_ms, runtime.clock_trust_delay_ms);
+  from.optional_time("plausible-outage", 0, 366 * a_day_ms, runtime.plausible_outage_ms);
   out.encryption = read_encryption(from.optional_section("encryption"), file.folder());
   read_archive(from.optional_section("archive"), runtime.archive);
   read_limits(from.optional_section("limits"), runtime);

@@ -2,6 +2,7 @@
 #include "nodes/access/compaction.hpp"
 #include "nodes/access/membership_report.hpp"
 #include "nodes/reports/cluster_reports.hpp"
+#include "nodes/reports/time_report.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
 #include "text/program_name.hpp"
@@ -101,6 +102,16 @@ result compact_files(session& with, const invocation&) {
   return report{done->json(), {}, done->text()};
 }
 
+result confirm_time(session& with, const invocation&) {
+  return reports::confirm_time(with.questions()).map_error([&with](const refusal& why) {
+    return with.explain(why);
+  });
+}
+
+std::string ask_confirm_time(const invocation&) {
+  return "Trust the cluster's clock, and carry out the deletions that are due by it?";
+}
+
 std::string ask_drain(const invocation& how) {
   return "Move all leaders and replicas off node " + std::to_string(how.node(0)) + "?";
 }
@@ -140,6 +151,15 @@ std::vector<command> cluster_family() {
      "partitions",
      nullptr,
      show_partitions},
+    {"confirm-time",
+     {},
+     {},
+     "Confirm that the cluster's clock is right",
+     "After an outage or a jump of the clock, deletion and expiry wait for up to a day. This ends\n"
+     "the wait. Check the servers' date first, because deletions cannot be undone.",
+     "confirm-time",
+     ask_confirm_time,
+     confirm_time},
     {"transfer",
      {{"PARTITION", word_kind::partition}, node},
      {},

@@ -7,7 +7,7 @@
 
 namespace touchline::shell {
 
-/// nodes, partitions, transfer, drain, undrain, join, remove, compact.
+/// nodes, partitions, confirm-time, transfer, drain, undrain, join, remove, compact.
 std::vector<command> cluster_family();
 
 /// history, flows, flow, dead-letters.

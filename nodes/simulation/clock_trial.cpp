@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <set>
 #include <vector>
 
 namespace touchline::simulated {
@@ -70,15 +71,25 @@ private:
       if (restarts)
         cluster_.crash(node);
       cluster_.node(node).clock().jump(error_ms - std::exchange(errors_ms_[node], error_ms));
-      if (restarts)
+      if (restarts) {
         cluster_.start(node);
+        restarted_.insert(node);
+      }
     }
+    if (error_ms <= actors::runtime_options{}.plausible_outage_ms)
+      plausible_error_ms_ = std::max(plausible_error_ms_, error_ms);
     cluster_.run_until(
       [this] {
         check_readings();
         return !cluster_.problems().empty();
       },
       gossip_us);
+  }
+
+  /// How far ordinary timers may run ahead. Wrong clocks at the start of a majority look like an
+  /// outage.
+  int64_t accepted_lead_ms() const {
+    return accepted_error_ms + (restarted_.size() > cluster_.nodes() / 2 ? plausible_error_ms_ : 0);
   }
 
   /// The true time is always between the earliest and the latest that a node considers possible.
@@ -116,7 +127,7 @@ private:
     for (const auto& before : timers_) {
       const auto now
         = std::ranges::find(timers, before.address, &storage::entity_deadline::address);
-      if (static_cast<int64_t>(before.deadline_ms) > true_ms() + accepted_error_ms
+      if (static_cast<int64_t>(before.deadline_ms) > true_ms() + accepted_lead_ms()
           && (now == timers.end() || now->deadline_ms > before.deadline_ms))
         cluster_.report("A wrong clock made the timer of " + before.address + " fire early.");
     }
@@ -127,6 +138,8 @@ private:
   const outgoing_message& command_;
   /// By node.
   std::vector<int64_t> errors_ms_;
+  std::set<uint32_t> restarted_;
+  int64_t plausible_error_ms_ = 0;
   answer first_answer_;
   std::vector<storage::entity_deadline> timers_;
 };

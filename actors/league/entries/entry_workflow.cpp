@@ -45,7 +45,7 @@ void email_applicant(workflow<EntryApplication>& w) {
 task<> restart_entry_expiry(workflow<EntryApplication>& w) {
   const std::chrono::milliseconds lifetime = std::chrono::days{entry_lifetime_days(w.status())};
   w.status().set_expires_ms(w.now_ms() + lifetime.count());
-  return w.sleep(lifetime);
+  return w.irreversible_sleep(lifetime);
 }
 
 task<> close_entry(workflow<EntryApplication>& w, EntryApplication::Stage stage) {

@@ -76,7 +76,7 @@ void fixture_manager::note_for_alerts(const state& before, const header& head,
       changed[match->number()] = match;
   if (changed.empty())
     return;
-  const auto today = local_day(head.earliest_ms(), season_time_zone(before));
+  const auto today = local_day(head.plausible_ms(), season_time_zone(before));
   const auto first_day
     = to_text(std::chrono::year_month_day{today - std::chrono::days{max_push_match_age_days}});
   PushNote note;

@@ -192,9 +192,11 @@ std::optional<standing_effect> mail_manager::wanted_effect(const state& now,
 
 decided<event> mail_manager::decide(const state& now, const MailTake& message, const header& head) {
   decision<event> result;
-  // A daily check that a wrong clock has put off would also date every new email.
+  // A daily check that a wrong clock has put off would also date every new email. A deadline
+  // takes effect once, and that clock may have used up tomorrow's, so the checks move by 1 ms.
   if (is_future_dated(now.next_day_ms() - mail_day_ms, head.latest_ms()))
-    result.events.emplace_back().set_next_day_ms(next_day_after(head.earliest_ms()));
+    result.events.emplace_back().set_next_day_ms(
+      next_day_after(head.plausible_ms(), now.next_day_ms() + 1));
   const auto* probe = now.has_pause() ? next_probe(now, head.time_ms) : nullptr;
   for (auto& x : now.waiting()) {
     if (probe ? &x != probe || probe_ms(now.pause(), x, head.time_ms) > head.time_ms

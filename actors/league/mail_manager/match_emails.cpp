@@ -35,8 +35,9 @@ bool plays(const Subscriber& who, const Fixture& match) {
 
 } // namespace
 
-int64_t next_day_after(int64_t time_ms) {
-  return ((time_ms - day_begins_ms) / mail_day_ms + 1) * mail_day_ms + day_begins_ms;
+int64_t next_day_after(int64_t time_ms, int64_t previous_ms) {
+  return ((time_ms - day_begins_ms) / mail_day_ms + 1) * mail_day_ms + day_begins_ms
+         + previous_ms % 1'000;
 }
 
 void write_about_missing(const MailManagerState& now, const MailReport& report,
@@ -93,9 +94,9 @@ decided<event> mail_manager::decide(const state& now, const DeadlinePassed& mess
   release_scheduled(now, message.deadline_ms(), head, letters, result);
   if (message.deadline_ms() < now.next_day_ms())
     return result;
-  const auto reached_ms = head.earliest_ms();
+  const auto reached_ms = std::max(head.plausible_ms(), message.deadline_ms());
   event fact;
-  fact.set_next_day_ms(next_day_after(reached_ms));
+  fact.set_next_day_ms(next_day_after(reached_ms, now.next_day_ms()));
   result.record(std::move(fact));
   if (now.taken_ms() == 0 || reached_ms - now.taken_ms() > silence_ms)
     return result;

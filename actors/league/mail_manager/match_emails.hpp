@@ -5,8 +5,9 @@
 
 namespace touchline::actors {
 
-/// When the first daily check of results after `time_ms` is due.
-int64_t next_day_after(int64_t time_ms);
+/// When the first daily check of results after `time_ms` is due. It keeps the milliseconds of
+/// `previous_ms`.
+int64_t next_day_after(int64_t time_ms, int64_t previous_ms = 0);
 
 /// Queues an email to each club about those of its matches that the daily check found without a
 /// result.

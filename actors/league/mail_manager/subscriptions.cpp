@@ -54,7 +54,7 @@ decided<event> mail_manager::decide(const state& now, const MailSubscribe& messa
   *who.mutable_teams() = message.teams();
   *who.mutable_without_mail() = message.without_mail();
   if (now.subscribers().empty())
-    fact.mutable_subscribed()->set_next_day_ms(next_day_after(head.earliest_ms()));
+    fact.mutable_subscribed()->set_next_day_ms(next_day_after(head.plausible_ms()));
   return std::move(result.record(std::move(fact)));
 }
 

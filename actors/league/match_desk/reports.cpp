@@ -127,7 +127,7 @@ void date_report(const DeskMatch& match, bool away, const header& head, KeptRepo
   made.mutable_report()->set_reported_ms(is_repeated ? before.report().reported_ms()
                                                      : head.latest_ms());
   if (head.allows(4))
-    made.set_doubt_ms(is_repeated ? before.doubt_ms() : head.latest_ms() - head.earliest_ms());
+    made.set_doubt_ms(is_repeated ? before.doubt_ms() : head.latest_ms() - head.plausible_ms());
 }
 
 /// The report of a match that only one club has reported.
@@ -499,7 +499,7 @@ decided<event> match_desk::decide(const state& now, const DeadlinePassed& messag
       return is_due_or_misdated(latest_due_ms, time_ms,
                                 latest_due_ms - report.report().reported_ms());
     };
-    if (report.doubt_ms() != 0 && !(is_over_at(head.earliest_ms()) && is_over_at(head.time_ms))) {
+    if (report.doubt_ms() != 0 && !(is_over_at(head.plausible_ms()) && is_over_at(head.time_ms))) {
       result.events.emplace_back().set_report_time_confirmed(match.fixture().number());
       continue;
     }
@@ -507,7 +507,7 @@ decided<event> match_desk::decide(const state& now, const DeadlinePassed& messag
     settle(match, now, result);
     result.continue_flow(report.flow(), sent);
   }
-  fine_for_late_results(now, message.deadline_ms(), result);
+  fine_for_late_results(now, message.deadline_ms(), head, result);
   return result;
 }
 

@@ -138,17 +138,40 @@ bool has_cause(const TeamFine& fine, const Fixture& match) {
          && (has_any_result(match) ? award_of(match) == BY_GOALS : is_scheduled(match));
 }
 
-/// A time that has already passed is not set, so that a new tariff or an imported season fines
-/// nobody for the past.
-int64_t result_due_ms(const MatchDeskState& desk, const DeskRules& rules, const DeskMatch& match,
-                      const header& head) {
+/// The deadline for a result that the rules set; 0 for none.
+int64_t regular_due_ms(const MatchDeskState& desk, const DeskRules& rules, const DeskMatch& match) {
   const auto date = parse_date(match.fixture().date());
   if (rules.late_result_fine().minor_units() == 0 || !date || !is_scheduled(match.fixture()))
     return 0;
   const std::chrono::days days{
     1 + (rules.has_late_result_days() ? rules.late_result_days() : default_late_result_days)};
-  const auto due = start_of_day_ms(std::chrono::sys_days{*date} + days, desk.time_zone());
-  return due == match.tariff().result_due_ms() || due > head.earliest_ms() ? due : 0;
+  return start_of_day_ms(std::chrono::sys_days{*date} + days, desk.time_zone());
+}
+
+/// A time that has already passed is not set, so that a new tariff or an imported season fines
+/// nobody for the past. An extension after an outage lasts while the deadline stays the same.
+void set_result_due(int64_t due, int64_t due_before, const MatchFines& running, const header& head,
+                    MatchFines& next) {
+  if (due != 0 && due == due_before && running.result_due_ms() > due) {
+    next.set_result_due_ms(running.result_due_ms());
+    next.set_grace_ms(running.grace_ms());
+  } else if (due == running.result_due_ms() || due > head.plausible_ms()) {
+    next.set_result_due_ms(due);
+  }
+}
+
+/// Gives the clubs more time if an outage has kept them from reporting. Running time is counted in
+/// steps, and a step that ends during another outage does not count.
+bool extend_after_outage(bool is_extended, const header& head, MatchFines& fines) {
+  const auto step_ms = head.allows(5) ? int64_t{60} * 60'000 : outage_grace_ms;
+  auto left_ms = fines.grace_ms() - (head.plausible_ms() - fines.result_due_ms());
+  if (fines.result_due_ms() < head.resumed_ms)
+    left_ms = is_extended ? fines.grace_ms() + step_ms : outage_grace_ms;
+  else if (fines.grace_ms() == 0 || left_ms <= 0)
+    return false;
+  fines.set_result_due_ms(head.plausible_ms() + std::min(left_ms, step_ms));
+  fines.set_grace_ms(std::max<int64_t>(left_ms - step_ms, 0));
+  return true;
 }
 
 const DeskMatch& match_at(const MatchDeskState& desk, int index) {
@@ -179,13 +202,20 @@ void fine_for_cards(const MatchDeskState& desk, const DeskMatch& match, const Ma
   follow_cards(desk, match, match.sheet(), sheet, head, result);
 }
 
-void fine_for_late_results(const MatchDeskState& desk, int64_t time_ms,
+void fine_for_late_results(const MatchDeskState& desk, int64_t time_ms, const header& head,
                            decision<MatchDeskEvent>& result) {
   for (const auto& match : desk.matches()) {
     if (const auto due = match.tariff().result_due_ms(); due == 0 || due > time_ms)
       continue;
     auto next = match.tariff();
+    const auto is_extended = next.result_due_ms() > regular_due_ms(desk, rules_of(desk), match);
+    if (!match.has_referee() && !(match.has_home() && match.has_away())
+        && extend_after_outage(is_extended, head, next)) {
+      *result.events.emplace_back().mutable_tariff_applied() = std::move(next);
+      continue;
+    }
     next.clear_result_due_ms();
+    next.clear_grace_ms();
     const auto& fixture = match.fixture();
     for (const bool away : {false, true})
       if (!match.has_referee() && !(away ? match.has_away() : match.has_home()))
@@ -207,6 +237,7 @@ void apply_tariff(const MatchDeskState& before, const MatchDeskState& after, con
       replace_card_fine(before, before.matches(i), away, {}, head, result);
   }
   const auto rules = rules_of(after);
+  const auto old_rules = rules_of(before);
   for (int i = 0; i < after.matches_size(); ++i) {
     const auto& match = after.matches(i);
     const auto& fixture = match.fixture();
@@ -230,7 +261,8 @@ void apply_tariff(const MatchDeskState& before, const MatchDeskState& after, con
           result.send(*next.add_fines() = tariff_fine(after, fixture, team, FineCause::WALKOVER,
                                                       rules.walkover_fine()));
     if (next.fines().empty())
-      next.set_result_due_ms(result_due_ms(after, rules, match, head));
+      set_result_due(regular_due_ms(after, rules, match), regular_due_ms(before, old_rules, was),
+                     match.tariff(), head, next);
     if (result.messages.size() == sent && next.result_due_ms() == match.tariff().result_due_ms())
       continue;
     next.set_number(fixture.number());

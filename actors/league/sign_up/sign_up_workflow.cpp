@@ -68,7 +68,7 @@ task<> run_sign_up(workflow<SignUp>& w, SignUpStart start) {
   email.set_expires_ms(w.status().expires_ms());
   // Not awaited, because an email can arrive although its attempt seems to have failed.
   const auto sending = w.call(email, lifetime);
-  const auto expiry = w.sleep(lifetime);
+  const auto expiry = w.irreversible_sleep(lifetime);
   w.answer(w.status());
 
   AccountSignUp account;

@@ -162,10 +162,10 @@ OpenTransfer transfer_of(const state& now, const Message& message, const header&
   x.set_time_zone(now.time_zone());
   details.set_date(message.date().empty() ? local_date(head.time_ms, now.time_zone())
                                           : message.date());
-  // Deadlines pass by the time that has certainly been reached.
+  // Deadlines do not follow a clock that has jumped ahead.
   const auto deadline_ms
     = head.deadline_ms != 0 ? head.deadline_ms : head.time_ms + default_transfer_ms;
-  details.set_deadline_ms(deadline_ms - head.doubt.ahead_ms);
+  details.set_deadline_ms(deadline_ms - (head.time_ms - head.plausible_ms()));
   return x;
 }
 

@@ -18,8 +18,8 @@ tl::expected<MailDemand, refusal> choose_debtors(const MoneyRemind& request, uin
       return refuse(NOT_FOUND, no_club_account(team));
     named.insert(accounts.find(team));
   }
-  // A clock that may be ahead must not make anything overdue.
-  const auto today = local_day(books.head().earliest_ms(), books.time_zone());
+  // A clock that has jumped ahead must not make anything overdue.
+  const auto today = local_day(books.head().plausible_ms(), books.time_zone());
   const auto date = to_text(std::chrono::year_month_day{today});
   std::set<std::string> owing;
   for (const auto& currency : currencies_of(books.records()))

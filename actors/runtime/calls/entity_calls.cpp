@@ -117,8 +117,8 @@ bool entity_actor::find_call(const header& head, uint32_t number,
     if (const auto* call = calls_.find(order.call()))
       end_with(*call, CONFLICT,
                "was ended by an operator" + (order.reason().empty() ? "." : ": " + order.reason()));
-  } else if (const auto* passed = calls_.open().empty() ? nullptr : as_timer(number, body)) {
-    if (const auto* call = calls_.find(call_of_timer(due_timer(*passed).value_or(""))))
+  } else if (fired_) {
+    if (const auto* call = calls_.find(call_of_timer(*fired_)))
       end_with(*call, DEADLINE_EXCEEDED, "timed out. It may or may not have taken effect.");
   }
   return true;

@@ -2,6 +2,7 @@
 
 #include "actors/runtime/client.hpp"
 #include "actors/runtime/entities/inbox.hpp"
+#include "actors/runtime/time/timer_flow.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/loading.hpp"
 #include "messages/runtime/text.hpp"
@@ -17,7 +18,7 @@ namespace {
 
 /// Whether a command id is one that the runtime makes.
 bool is_reserved(std::string_view id) {
-  return id.starts_with("deadline/") || id.starts_with(retry_prefix)
+  return id.starts_with(deadline_prefix) || id.starts_with(retry_prefix)
          || id.starts_with(runtime_id_prefix);
 }
 

@@ -189,7 +189,7 @@ void entity_actor::handle(const header& head, uint32_t number,
   const log_context flow{head};
   if (auto current = ending_ ? reactivate_if_loaded() : tl::expected<void, refusal>{}; !current)
     return fail(current.error().code, current.error().text.text(), true);
-  if (is_known(head, number, body) || !find_call(head, number, body))
+  if (is_known(head, number, body) || !find_timer(number, body) || !find_call(head, number, body))
     return;
   if (auto dropped = check_letter(*environment_->store, head, number, body)) {
     respond(outcome_kind::answered, refused(*dropped, position_));
@@ -206,6 +206,8 @@ void entity_actor::handle(const header& head, uint32_t number,
       throw;
     return give_up(head, number, body, stopped.what(), 2);
   }
+  if (decided && holds_deletion(head, number, *decided))
+    return;
   const auto is_read = catalogue_data::find(number)->mode == message_mode::read;
   // A faulty handler leaves its caller waiting, so that the dead letter's retry can still answer.
   if (caller_ && (decided ? is_read : decided.error().code != HANDLER_FAILED))
@@ -279,29 +281,15 @@ tl::expected<encoded_decision, refusal> entity_actor::decide(
   const header& sent, uint32_t number, const google::protobuf::Message& body) {
   std::optional<header> amended;
   const auto& head = caller_ || kind_.workflow ? amended.emplace(header_for_handler(sent)) : sent;
-  const auto* passed = as_timer(number, body);
-  const auto fired = passed ? due_timer(*passed) : std::nullopt;
-  // The timer was cancelled or moved while its deadline was on the way.
-  if (passed && !fired)
-    return encoded_decision{};
   const auto doubt
     = environment_->time->doubt_about(head.time_ms, head.from_outside() || kind_.workflow);
-  // A delay must be over by the trusted time, and by the one that the clock shows.
-  if (fired && !passed->has_timer())
-    for (const auto time_ms : {head.time_ms - doubt.ahead_ms, head.time_ms})
-      if (const auto later_ms = timers_.postponement(*fired, time_ms)) {
-        result_.reset();
-        encoded_decision postponed;
-        postponed.timers.push_back({*fired, *later_ms});
-        return postponed;
-      }
   const auto handle = [&](const header& with) {
     return decide_guarded(with, number, [&] {
       if (number == number_of<EntityDelete>)
         return decide_deletion(with, body);
       if (result_ || number == number_of<EntityReply> || number == number_of<EffectsFail>)
         return decide_result(with, number);
-      return fired ? entity_->fire(with, {*fired}) : entity_->decide(with, number, body);
+      return fired_ ? entity_->fire(with, {*fired_}) : entity_->decide(with, number, body);
     });
   };
   const auto in_use = environment_->routes->revisions();
@@ -310,15 +298,15 @@ tl::expected<encoded_decision, refusal> entity_actor::decide(
              ? handle(with)
              : decide_at_revision(*entity_, in_use, with, number, body, handle);
   };
-  auto decided = doubt.is_doubted() ? decide_with_doubt(head, doubt, handle_at_revision)
-                                    : handle_at_revision(head);
-  if (auto wrong = decided ? check_decision(head, number, fired, *decided) : std::nullopt)
+  auto decided = fired_ && head.dead_letter.empty() ? decide_timer(head, doubt, handle_at_revision)
+                 : doubt.is_doubted() ? decide_with_doubt(head, doubt, handle_at_revision)
+                                      : handle_at_revision(head);
+  if (auto wrong = decided ? check_decision(head, number, *decided) : std::nullopt)
     return tl::unexpected{std::move(*wrong)};
   return decided;
 }
 
 std::optional<refusal> entity_actor::check_decision(const header& head, uint32_t number,
-                                                    const std::optional<std::string>& fired,
                                                     const encoded_decision& decided) {
   if (auto mistake = check_reply_types(decided, number))
     return mistake;
@@ -334,7 +322,7 @@ std::optional<refusal> entity_actor::check_decision(const header& head, uint32_t
   if (!kind_.has_timers || kind_.times_only_calls)
     return refusal{HANDLER_FAILED, "The entity type " + kind_.name
                                      + " sets a timer but has no `decide` for timer_fired."};
-  return timers_.check(decided.timers, head.dead_letter.empty() ? fired : std::nullopt);
+  return timers_.check(decided.timers, head.dead_letter.empty() ? fired_ : std::nullopt);
 }
 
 std::optional<refusal> entity_actor::check_reply_types(const encoded_decision& decided,
@@ -356,33 +344,11 @@ std::optional<refusal> entity_actor::check_reply_types(const encoded_decision& d
   return check_reply_type(decided.reply_type, number);
 }
 
-/// Null unless the message is the deadline of an entity with named timers.
-const DeadlinePassed* entity_actor::as_timer(uint32_t number,
-                                             const google::protobuf::Message& body) const {
-  return kind_.has_timers && number == number_of<DeadlinePassed>
-           ? dynamic_cast<const DeadlinePassed*>(&body)
-           : nullptr;
-}
-
-/// A retried dead letter names its timer.
-std::optional<std::string> entity_actor::due_timer(const DeadlinePassed& passed) const {
-  return passed.has_timer() ? passed.timer() : timers_.due_at(passed.deadline_ms());
-}
-
-/// Removes the timer that fired. That of a dead letter was removed when it was set aside.
-void entity_actor::note_fired(const DeadlinePassed& passed, Record& record) const {
-  if (passed.has_timer())
-    return;
-  record.set_used_deadline_ms(passed.deadline_ms());
-  if (auto name = due_timer(passed))
-    record.add_timer()->set_name(std::move(*name));
-}
-
 void entity_actor::set_aside(const set_aside_request& request) {
   auto number = number_of_message(request.content);
   const auto& head = request.content.get_as<header>(0);
   const auto& body = *body_of_message(request.content);
-  if (!is_known(head, number, body) && find_call(head, number, body))
+  if (!is_known(head, number, body) && find_timer(number, body) && find_call(head, number, body))
     give_up(head, number, body, request.error, request.attempts);
 }
 
@@ -515,6 +481,8 @@ void entity_actor::record(const header& head, uint32_t number,
     auto& timer = *x.add_timer();
     timer.set_name(std::move(change.name));
     timer.set_due_ms(change.due_ms);
+    if (change.is_irreversible && has_runtime_0_4(environment_->routes->revisions()))
+      mark_irreversible(timer);
   }
   for (const auto& [index, delay] : decided.timer_delays) {
     auto& timer
@@ -526,6 +494,8 @@ void entity_actor::record(const header& head, uint32_t number,
     }
     timer.set_latest_due_ms(delay.latest_due_ms);
     timer.set_delay_ms(delay.delay_ms);
+    if (decided.timers[index].is_irreversible)
+      mark_irreversible(timer);
   }
   add_replies(decided, x);
   entity_outcome outcome;
@@ -599,9 +569,10 @@ stored_deadline entity_actor::next_deadline() const {
   return {kind_.has_timers ? timers_.deadline_ms() : state_deadline_ms_, calls_.has_effects()};
 }
 
-void entity_actor::note_deadline(entity_outcome& outcome) {
+/// After a change of timers, the partition must hear even of the same deadline, which it may hold.
+void entity_actor::note_deadline(bool has_changed_timers, entity_outcome& outcome) {
   const auto deadline = next_deadline();
-  if (deadline == deadline_)
+  if (deadline == deadline_ && !has_changed_timers)
     return;
   deadline_ = deadline;
   outcome.deadline_ms = deadline.deadline_ms;
@@ -642,8 +613,8 @@ void entity_actor::record_dead_letter(const header& head, uint32_t number,
     // A result keeps its secrets, because nobody can send it again. They are never shown.
     auto kept
       = result_ ? redaction{std::make_unique<EntityReply>(*result_), false} : redacted(body);
-    if (auto name = passed && !result_ ? due_timer(*passed) : std::nullopt)
-      dynamic_cast<DeadlinePassed&>(*kept.message).set_timer(std::move(*name));
+    if (fired_ && !result_)
+      dynamic_cast<DeadlinePassed&>(*kept.message).set_timer(*fired_);
     letter.set_body(kept.message->SerializeAsString());
     letter.set_redacted(kept.had_secrets);
   }
@@ -674,6 +645,7 @@ void entity_actor::commit(const header& head, Record x, entity_outcome outcome) 
   end_call(head, x);
   outcome.effects = apply_calls(x);
   timers_.apply(x);
+  const auto has_changed_timers = x.timer_size() > 0;
   const auto now = environment_->time->read();
   x.set_handled_ms(now.now_ms);
   if (now.doubt.is_doubted() && has_runtime_0_4(environment_->routes->revisions())) {
@@ -705,7 +677,7 @@ void entity_actor::commit(const header& head, Record x, entity_outcome outcome) 
     if (const auto bytes = take_snapshot())
       outcome.batch.put_snapshot(address_, position_, *bytes);
   }
-  note_deadline(outcome);
+  note_deadline(has_changed_timers, outcome);
   outcome.is_deleted = ending_.has_value();
   outcome.slot = slot_;
   outcome.incarnation = incarnation_;

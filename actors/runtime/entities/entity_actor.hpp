@@ -6,6 +6,7 @@
 #include "actors/runtime/entities/entity.hpp"
 #include "actors/runtime/entities/handler_mistakes.hpp"
 #include "actors/runtime/entities/read_cache.hpp"
+#include "actors/runtime/entities/revision_gate.hpp"
 #include "actors/runtime/local_messages.hpp"
 #include "actors/runtime/options.hpp"
 #include "actors/runtime/partitions/outbox.hpp"
@@ -114,16 +115,12 @@ private:
   tl::expected<encoded_decision, refusal> decide_guarded(const header& head, uint32_t number,
                                                          const Decide& decide);
   std::optional<refusal> check_decision(const header& head, uint32_t number,
-                                        const std::optional<std::string>& fired,
                                         const encoded_decision& decided);
   void derive_from_state();
   void apply_guarded(const header& head);
   void report_mistake(const std::string& mistake) const;
   void give_up(const header& head, uint32_t number, const google::protobuf::Message& body,
                const std::string& error, uint32_t attempts);
-  const DeadlinePassed* as_timer(uint32_t number, const google::protobuf::Message& body) const;
-  std::optional<std::string> due_timer(const DeadlinePassed& passed) const;
-  void note_fired(const DeadlinePassed& passed, Record& record) const;
   void set_aside(const set_aside_request& request);
   bool is_known(const header& head, uint32_t number, const google::protobuf::Message& body);
   tl::expected<bool, refusal> has_handled(const std::string& from, uint64_t sequence);
@@ -139,7 +136,7 @@ private:
   DeadLetter earlier_letter(const header& head) const;
   void add_late_answers(std::vector<deferred_answer> late, Record& record, entity_outcome& outcome);
   stored_deadline next_deadline() const;
-  void note_deadline(entity_outcome& outcome);
+  void note_deadline(bool has_changed_timers, entity_outcome& outcome);
   void commit(const header& head, Record record, entity_outcome outcome);
   /// False if a message has no receiver because a key is empty.
   bool address_messages(const header& head, const std::vector<outgoing_message>& messages,
@@ -151,6 +148,19 @@ private:
   void forget_oldest();
   void forget_stored();
   static std::optional<answered_command> command_in(const Record& record, const std::string& id);
+
+  // -- timers -------------------------------------------------------------------------------------
+
+  const DeadlinePassed* as_timer(uint32_t number, const google::protobuf::Message& body) const;
+  /// Sets `fired_`. Responds, and returns false, if it is a deadline at which no timer is due.
+  bool find_timer(uint32_t number, const google::protobuf::Message& body);
+  void note_fired(const DeadlinePassed& passed, Record& record) const;
+  tl::expected<encoded_decision, refusal> decide_timer(const header& head, const clock_doubt& doubt,
+                                                       const decider& decide);
+  bool would_delete(const header& head, const decider& decide);
+  /// Responds, and returns true, if an uncertain deadline has led to the entity's deletion.
+  bool holds_deletion(const header& head, uint32_t number, const encoded_decision& decided);
+  void respond_held(const deadline_hold& hold);
 
   // -- calls --------------------------------------------------------------------------------------
 
@@ -208,6 +218,8 @@ private:
   int64_t state_deadline_ms_ = 0;
   std::optional<standing_effect> standing_;
   timer_table timers_;
+  /// Set if the message that is being handled fires a timer: its name.
+  std::optional<std::string> fired_;
   call_table calls_;
   /// Set if the message that is being handled is a call, or ends one.
   std::unique_ptr<IncomingCall> caller_;

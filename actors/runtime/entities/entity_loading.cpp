@@ -94,7 +94,7 @@ void entity_actor::report_rebuild() {
       put_idle_snapshot(out.batch, *bytes);
   }
   // Other code can derive another deadline from the same events.
-  if (!kind_.has_timers && kind_.can_handle(number_of<DeadlinePassed>) && !ending_) {
+  if ((kind_.has_timers || kind_.can_handle(number_of<DeadlinePassed>)) && !ending_) {
     out.deadline_ms = deadline_.deadline_ms;
     deadline_.put(address_, out.batch);
   }

@@ -166,6 +166,7 @@ private:
     bool deferred = false;
     std::vector<answer> late_answers;
     std::optional<int64_t> deadline_ms;
+    std::optional<deadline_hold> hold;
     std::chrono::steady_clock::time_point arrived;
     /// Ends when this is released.
     std::optional<span> traced;
@@ -400,6 +401,9 @@ private:
   /// When the schedules are next updated, and whether the last update was during an upgrade.
   int64_t schedules_due_ms_ = 0;
   bool was_upgrading_ = false;
+  /// When it opened: by the steady clock, and the latest time that this may have been.
+  int64_t opened_steady_ms_ = 0;
+  int64_t opened_ms_ = 0;
   restart_tracker restarts_;
   awaited_flows awaited_;
   archiver archiver_;

@@ -73,7 +73,7 @@ void add_changed_schedules(const CronTable& table, const CronUpdate& update, boo
 }
 
 CronTable updated_schedules(const CronTable& table, const CronUpdate& update, const header& head) {
-  auto event = schedule_event(table, head.earliest_ms());
+  auto event = schedule_event(table, head.plausible_ms());
   const auto is_set_back = table.reached_ms() - head.latest_ms() > max_clock_setback_ms;
   if (is_set_back) {
     event.set_reached_ms(head.latest_ms());
@@ -94,7 +94,7 @@ tl::expected<outgoing_message, std::string> start_due_run(const CronDefinition& 
   if (!when)
     return tl::unexpected{when.error()};
   const auto run_ms = when->last_since(status.next_run_ms(), now_ms);
-  // A server that was switched off doubts its clock, and only the latest time shows the delay.
+  // After a jump or a very long outage, only the latest time shows the delay.
   if (x.skips_missed() && head.latest_ms() - run_ms > max_run_delay_ms)
     return tl::unexpected{fmt::format("The run of {} was missed.", when->local_text(run_ms))};
   if (status.pending() >= max_pending_runs)
@@ -228,7 +228,7 @@ private:
   result run_due(const header& head, int64_t passed_ms) {
     if (passed_ms != deadline_ms())
       return refuse(CONFLICT, "The schedules have changed since this deadline was set.");
-    decided_ = schedule_event(table_, std::max(passed_ms, head.earliest_ms()));
+    decided_ = schedule_event(table_, std::max(passed_ms, head.plausible_ms()));
     const auto now_ms = decided_.reached_ms();
     std::vector<outgoing_message> messages;
     for (const auto& x : table_.entries()) {

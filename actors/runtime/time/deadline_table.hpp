@@ -43,9 +43,16 @@ public:
   /// The entity has this deadline, in place of any before; 0 for none any more.
   void set(const std::string& address, int64_t deadline_ms);
 
-  /// The entity to be told next, if its time has come. It moves its deadline when it has been told;
-  /// until then it is told again, `pause_ms` later.
+  /// The entity could not handle its deadline yet. Until the next `set`, it is told when ordinary
+  /// timers reach `plausible_ms`, or when `earliest_ms` has certainly been reached. 0 is never.
+  void hold(const std::string& address, int64_t plausible_ms, int64_t earliest_ms);
+
+  /// The entity to be told next, if ordinary timers have reached its time at `now_ms`. It moves its
+  /// deadline when it has been told; until then it is told again, `pause_ms` later.
   std::optional<entity_alarm> take_due(int64_t now_ms, int64_t pause_ms);
+
+  /// Makes the entities due that were held until `earliest_ms` or before.
+  void release(int64_t earliest_ms);
 
   bool empty() const noexcept { return entries_.empty(); }
 
@@ -54,11 +61,14 @@ private:
     int64_t deadline_ms = 0;
     /// When the entity is told, or told again.
     int64_t due_ms = 0;
+    /// The certain time that it is held for; 0 for none.
+    int64_t held_ms = 0;
   };
 
   std::unordered_map<std::string, entry> entries_;
   /// Entities by when they are told.
   std::set<std::pair<int64_t, std::string>> due_;
+  std::set<std::pair<int64_t, std::string>> held_;
 };
 
 } // namespace touchline::actors

@@ -10,7 +10,8 @@ namespace {
 
 /// The timers that the decision would set if the clock showed another of the possible times.
 std::vector<timer_change> timers_at(int64_t time_ms, header head, const decider& decide) {
-  head.doubt = {time_ms - head.earliest_ms(), head.latest_ms() - time_ms};
+  const auto ahead_ms = time_ms - head.earliest_ms();
+  head.doubt = {ahead_ms, head.latest_ms() - time_ms, std::min(ahead_ms, head.doubt.outage_ms)};
   head.time_ms = time_ms;
   auto decided = decide(head);
   return decided ? std::move(decided->timers) : std::vector<timer_change>{};

@@ -121,6 +121,12 @@ public:
     return replay(run);
   }
 
+  bool sleeps_irreversibly(const std::string& address, const std::string& timer) {
+    begin_decision();
+    const auto step = input_of(WorkflowInput::TIMER, timer).step();
+    return step != 0 && restore_run(address).empty() && run_->sleeps_irreversibly(step);
+  }
+
   void apply_decided() override {
     for (auto& event : std::exchange(events_, {}))
       apply_event(state_, std::move(event));
@@ -361,7 +367,7 @@ private:
       out.timers.push_back({deadline_timer, is_new ? head.time_ms + *delay_ms : 0});
     if (const auto delay_ms = finite_delay_ms(definition_->options.expire_after);
         delay_ms && has_ended(now.stage) && now.open_calls == 0)
-      out.timers.push_back({expiry_timer, head.time_ms + *delay_ms});
+      out.timers.push_back({expiry_timer, head.time_ms + *delay_ms, true});
     // Each new reason for a pause becomes one dead letter.
     if (!events_.back().paused().empty()
         && (state_.paused().empty() || events_.front().was_queued()))
@@ -381,6 +387,11 @@ private:
 };
 
 } // namespace
+
+bool is_irreversible_sleep(entity& workflow, const std::string& address, const std::string& timer) {
+  auto* own = dynamic_cast<workflow_entity*>(&workflow);
+  return own && own->sleeps_irreversibly(address, timer);
+}
 
 entity_kind kind_of_workflow(workflow_definition definition) {
   const auto shared = std::make_shared<const workflow_definition>(std::move(definition));

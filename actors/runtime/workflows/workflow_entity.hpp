@@ -11,6 +11,9 @@ namespace touchline::actors {
 /// Lets a workflow's kind handle every message of the installed catalogue that goes to it.
 void add_workflow_messages(entity_kind& kind);
 
+/// Whether the workflow's code makes this timer irreversible. Older code may have started it.
+bool is_irreversible_sleep(entity& workflow, const std::string& address, const std::string& timer);
+
 /// What is wrong with a workflow's messages or options, if anything.
 std::optional<std::string> check_workflow(const entity_kind& kind);
 

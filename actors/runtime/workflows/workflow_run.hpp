@@ -50,6 +50,10 @@ public:
   size_t waiting_requests() const noexcept { return signals_.size() + cancellations_.size(); }
   size_t waiting_bytes() const noexcept { return signal_bytes_; }
   bool is_committed() const noexcept { return is_committed_; }
+  bool sleeps_irreversibly(uint32_t step) const {
+    const auto at = timers_.find(step);
+    return at != timers_.end() && at->second.is_irreversible;
+  }
 
   void suspend(std::coroutine_handle<> coroutine, std::shared_ptr<pollable> until) override;
   void note_exception() override;

@@ -3,6 +3,7 @@
 #include "actors/runtime/local_messages.hpp"
 #include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/cluster/admin/operator_questions.hpp"
+#include "nodes/cluster/health/clock_watch.hpp"
 #include "nodes/cluster/health/node_metrics.hpp"
 #include "nodes/cluster/membership/node_messages.hpp"
 #include "nodes/cluster/reads/replica_reads.hpp"
@@ -70,6 +71,9 @@ void node_inspection::find(const AdminRequest& x, const reply_callback& then) {
       break;
     case AdminRequest::kCompact:
       *reply.mutable_admin()->mutable_compaction()->add_node() = compaction_.take(x.compact());
+      break;
+    case AdminRequest::kConfirmTime:
+      *reply.mutable_admin()->mutable_confirmed_time() = confirm_time(x.confirm_time().time_ms());
       break;
     case AdminRequest::kLogLevel:
       reply = set_log_level(x.log_level());
@@ -370,6 +374,18 @@ void node_inspection::rebuild(const RebuildOrder& order, const reply_callback& t
         [close](const caf::error&) { close(); });
   }
   close();
+}
+
+TimeConfirmation node_inspection::confirm_time(int64_t time_ms) const {
+  TimeConfirmation out;
+  out.set_time_ms(time_ms);
+  if (environment_->clock && !environment_->clock->confirm(time_ms)) {
+    out.add_differing(self_id());
+    return out;
+  }
+  spdlog::info("an operator has confirmed the time");
+  out.add_confirmed(self_id());
+  return out;
 }
 
 Reply node_inspection::set_log_level(const LogLevel& x) const {

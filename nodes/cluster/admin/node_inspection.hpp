@@ -62,6 +62,7 @@ private:
   void rebuild(const RebuildOrder& order, const reply_callback& then);
   void show_status(const reply_callback& then);
   Reply set_log_level(const LogLevel& x) const;
+  TimeConfirmation confirm_time(int64_t time_ms) const;
   /// The partitions that this node leads.
   std::vector<uint32_t> led() const;
 

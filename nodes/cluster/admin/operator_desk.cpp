@@ -362,6 +362,11 @@ void operator_desk::perform(const task_ptr& x) {
         to_node(x, environment_->peers->at(node));
       return;
     }
+    case AdminRequest::kConfirmTime:
+      x->request.body.mutable_admin()->mutable_confirm_time()->set_time_ms(
+        environment_->time->now_ms());
+      gather(x);
+      return;
     case AdminRequest::QUESTION_NOT_SET:
       finish(x, failed(UNSUPPORTED, "This node's version does not support the request."));
       return;

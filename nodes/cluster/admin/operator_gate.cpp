@@ -73,6 +73,7 @@ need need_of(const Request& x) {
           return x.admin().rebuild().step() == RebuildOrder::POLL ? need::look : need::act;
         case AdminRequest::kOrder:
         case AdminRequest::kLogLevel:
+        case AdminRequest::kConfirmTime:
         case AdminRequest::kSnapshot:
           return need::act;
         default:
@@ -148,6 +149,8 @@ std::string describe(const Request& x) {
     case AdminRequest::kLogLevel:
       return "log level of node " + std::to_string(admin.log_level().node()) + ": "
              + admin.log_level().level();
+    case AdminRequest::kConfirmTime:
+      return "confirm the time";
     case AdminRequest::kSnapshot:
       return "snapshot";
     case AdminRequest::kRebuild:

@@ -394,6 +394,10 @@ Reply merge_replies(const AdminRequest& question, std::vector<Reply>& replies) {
       for (auto& reply : replies)
         answer.mutable_compaction()->MergeFrom(reply.admin().compaction());
       break;
+    case AdminRequest::kConfirmTime:
+      for (auto& reply : replies)
+        answer.mutable_confirmed_time()->MergeFrom(reply.admin().confirmed_time());
+      break;
     case AdminRequest::kRebuild:
       for (auto& reply : replies)
         answer.mutable_rebuilds()->MergeFrom(reply.admin().rebuilds());

@@ -5,6 +5,7 @@
 #include "storage/store.hpp"
 #include "storage/streams/record_facts.hpp"
 #include "storage/writer.hpp"
+#include "text/program_name.hpp"
 
 #include <fmt/format.h>
 
@@ -22,8 +23,9 @@ namespace {
 
 storage::write_batch clock_batch(const actors::clock_state& x) {
   storage::write_batch batch;
-  batch.put_meta(clock_row, fmt::format("{} {} {} {:d}", x.trusted_ms, x.candidate_ms, x.waited_ms,
-                                        x.is_unconfirmed));
+  batch.put_meta(clock_row,
+                 fmt::format("{} {} {} {:d} {} {} {}", x.trusted_ms, x.candidate_ms, x.waited_ms,
+                             x.is_unconfirmed, x.outage_ms, x.later_outage_ms, x.jump_ms));
   return batch;
 }
 
@@ -31,7 +33,11 @@ std::optional<actors::clock_state> saved_clock(const storage::store& store) {
   std::istringstream row{store.meta(clock_row).value_or(std::nullopt).value_or("")};
   actors::clock_state out;
   row >> out.trusted_ms >> out.candidate_ms >> out.waited_ms >> out.is_unconfirmed;
-  return row ? std::optional{out} : std::nullopt;
+  if (!row)
+    return std::nullopt;
+  // Release 0.4.0 neither writes nor reads these.
+  row >> out.outage_ms >> out.later_outage_ms >> out.jump_ms;
+  return out;
 }
 
 /// For data of an earlier release, or from a restore. Empty if there are no records.
@@ -64,10 +70,10 @@ std::string rough_distance(int64_t ahead_ms) {
 
 } // namespace
 
-clock_watch::clock_watch(const actors::clock& source, storage::store& store, int64_t trust_delay_ms)
+clock_watch::clock_watch(const actors::clock& source, storage::store& store,
+                         const actors::runtime_options& options)
   : saved_{saved_clock(store)},
-    clock_{source, saved_ ? saved_ : clock_of_records(store), trust_delay_ms},
-    trust_delay_ms_{trust_delay_ms} {
+    clock_{source, saved_ ? saved_ : clock_of_records(store), options} {
   if (saved_)
     return;
   // Before any record gets a time that may be wrong. On a full disk, `look` tries again.
@@ -80,14 +86,15 @@ void clock_watch::introduce(News& gossip) const {
   const auto report = clock_.report();
   gossip.set_time_ms(report.system_ms);
   gossip.set_trusted_ms(report.trusted_ms);
+  gossip.set_plausible_ms(report.plausible_ms);
 }
 
 int64_t clock_watch::hear(uint32_t node, const News& gossip, size_t nodes) {
   if (gossip.time_ms() == 0)
     return 0;
   // Releases before 0.4.0 always trust their clocks.
-  clock_.hear(
-    node, {gossip.time_ms(), gossip.trusted_ms() != 0 ? gossip.trusted_ms() : gossip.time_ms()});
+  const auto trusted_ms = gossip.trusted_ms() != 0 ? gossip.trusted_ms() : gossip.time_ms();
+  clock_.hear(node, {gossip.time_ms(), trusted_ms, gossip.plausible_ms()});
   clock_.update(nodes);
   return gossip.time_ms() - clock_.report().system_ms;
 }
@@ -95,7 +102,11 @@ int64_t clock_watch::hear(uint32_t node, const News& gossip, size_t nodes) {
 void clock_watch::look(size_t nodes, storage::writer& writer) {
   clock_.update(nodes);
   const auto state = clock_.state();
-  if (saved_ && std::abs(state.trusted_ms - saved_->trusted_ms) < clock_save_interval_ms
+  const auto is_saved = [&](int64_t actors::clock_state::*field) {
+    return std::abs(state.*field - (*saved_).*field) < clock_save_interval_ms;
+  };
+  if (saved_ && is_saved(&actors::clock_state::trusted_ms)
+      && is_saved(&actors::clock_state::outage_ms) && is_saved(&actors::clock_state::jump_ms)
       && state.is_unconfirmed == saved_->is_unconfirmed)
     return;
   // A write that fails makes the next start doubt its clock, which is safe.
@@ -118,12 +129,13 @@ std::string clock_watch::trouble(uint32_t node) const {
                        "node uses instead; correct the clock",
                        node, rough_distance(error_ms));
   const auto ahead_ms = doubt.ahead_ms != 0 ? doubt.ahead_ms : -doubt.behind_ms;
-  const auto delay_ms = std::min(std::abs(ahead_ms), trust_delay_ms_);
-  return fmt::format("the clock of node {} is in doubt: it is {} the last trusted time; if it is "
-                     "wrong, correct it; otherwise deletion, expiry and timers catch up after "
-                     "about {} of running time",
-                     node, rough_distance(ahead_ms),
-                     rough_duration(delay_ms - clock_.state().waited_ms));
+  const auto is_outage = doubt.outage_ms == ahead_ms;
+  return fmt::format("the clock of node {} is in doubt: it is {} the last trusted time{}; if it is "
+                     "wrong, correct it; otherwise {} catch up after about {} of running time, or "
+                     "when you run `{} confirm-time`",
+                     node, rough_distance(ahead_ms), is_outage ? " after an outage" : "",
+                     is_outage ? "deletion and expiry" : "deletion, expiry and timers",
+                     rough_duration(clock_.remaining_delay_ms()), program_name());
 }
 
 } // namespace touchline::cluster

@@ -24,12 +24,13 @@ inline constexpr int64_t clock_save_interval_ms = 60'000;
 /// A data directory without that state gets its time from the last records of this many entities.
 inline constexpr size_t max_dating_entities = 10'000;
 
-/// The node's actor alone uses it. Its clock is for everybody.
+/// The node's actor alone uses it. Its clock and `confirm` are for everybody.
 class clock_watch {
 public:
   /// Reads the saved state, and saves it if there is none. Nobody else may write to `store` yet.
   /// `source` outlives it.
-  clock_watch(const actors::clock& source, storage::store& store, int64_t trust_delay_ms);
+  clock_watch(const actors::clock& source, storage::store& store,
+              const actors::runtime_options& options);
 
   const actors::clock& time() const noexcept { return clock_; }
 
@@ -42,6 +43,9 @@ public:
   /// Called at every tick, with the size of the cluster.
   void look(size_t nodes, storage::writer& writer);
 
+  /// Ends the node's doubt at the next `look`. False if its time is not `time_ms`.
+  bool confirm(int64_t time_ms) { return clock_.confirm(time_ms); }
+
   /// By how much the clock may be wrong; 0 while it is trusted.
   int64_t doubt_ms() const;
 
@@ -53,7 +57,6 @@ private:
   /// The state that the store has, or will soon have.
   std::optional<actors::clock_state> saved_;
   actors::node_clock clock_;
-  int64_t trust_delay_ms_;
 };
 
 } // namespace touchline::cluster

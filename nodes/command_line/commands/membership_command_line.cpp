@@ -57,6 +57,13 @@ void add_membership_commands(CLI::App& app, arguments& args, chosen_command& cho
         return options ? print_nodes(*options) : 1;
       };
   });
+  auto* confirm = app.add_subcommand("confirm-time", "Confirm that the cluster's clock is right");
+  confirm->footer(
+    "After an outage or a jump of the clock, deletion and expiry wait for up to a day. "
+    "This ends the wait. Check the servers' date first, because deletions cannot be "
+    "undone.");
+  add_report_output(*confirm, args);
+  on_chosen(*confirm, args, chosen, confirm_cluster_time, cluster_file::connect_by_default);
   auto* partitions
     = app.add_subcommand("partitions", "List partitions with their leaders and replicas");
   partitions->require_subcommand(0, 1);

@@ -11,6 +11,7 @@
 #include "nodes/command_line/commands/printed_report.hpp"
 #include "nodes/command_line/standard_output.hpp"
 #include "nodes/reports/cluster_reports.hpp"
+#include "nodes/reports/time_report.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -132,6 +133,20 @@ int change_node(const common_options& options, cluster::ChangeNode::Wish wish, u
     return fail(access.error());
   auto reply = (*access)->ask(change_question(wish, node));
   return reply ? 0 : fail(reply.error().text);
+}
+
+int confirm_cluster_time(const common_options& options) {
+  auto through = options;
+  if (!through.connect)
+    through.connect = find_door(options.config);
+  if (!through.connect && !options.config.cluster)
+    return fail("This command needs a running server. Start it, and use its --config or "
+                "--data-dir, or --connect HOST:PORT for a cluster.");
+  auto access = connect(through);
+  if (!access)
+    return fail(access.error());
+  cluster_questions questions{**access, user_and_host()};
+  return print_report(reports::confirm_time(questions), options.format);
 }
 
 int resize_nodes(const common_options& options, uint32_t count, std::chrono::seconds timeout) {

@@ -19,6 +19,9 @@ int print_partitions(const common_options& options);
 /// so; what follows from it takes longer.
 int change_node(const common_options& options, cluster::ChangeNode::Wish wish, uint32_t node);
 
+/// Ends the doubt of a running server or cluster about its clock.
+int confirm_cluster_time(const common_options& options);
+
 /// Runs `resize_cluster` and prints its progress.
 int resize_nodes(const common_options& options, uint32_t count, std::chrono::seconds timeout);
 

@@ -103,6 +103,33 @@ test('teams that have not reported in time are fined, unless the match was not p
   await x.audit({ mustRun: site.command.bind(site) });
 });
 
+test('after an outage, clubs get a day of running time before they are fined', async t => {
+  const { site, x } = await leagueWith(t, { ...tariff, one_report_hours: 0 });
+  await x.change(1, { date: inDays(0) });
+  await x.settle();
+  const desk = `match-desk/${x.key}.1/${x.season.split('/').at(-1)}`;
+  const checks = async () =>
+    (await site.command('history', desk)).split('\n').filter(y => y.includes('deadline.passed')).length;
+  // The second outage ends the first hour of the extension.
+  for (const [days, count] of [
+    [5, 1],
+    [12, 2]
+  ]) {
+    await site.node.kill();
+    site.clock.shift(days * day);
+    await site.start();
+    await site.signIn('op');
+    await becomes(checks, count);
+    await x.owes({});
+  }
+  await site.travel(12.5 * day);
+  await becomes(checks, 3);
+  await x.post('reports', { team: 'ash', number: 1, score: { home: 1, away: 0 } });
+  await x.owes({});
+  await site.travel(13.1 * day);
+  await x.owes({ Bay: 10 });
+});
+
 test('a clock that is in doubt fines nobody for a late result', async t => {
   const { site, x } = await leagueWith(t, tariff, '');
   await x.change(1, { date: inDays(0) });

@@ -22,6 +22,7 @@ struct machine : actors::clock {
   int64_t true_ms = first_ms;
   int64_t error_ms = 0;
   int64_t booted_ms = first_ms;
+  actors::runtime_options options;
   std::unique_ptr<actors::node_clock> node;
 
   machine() { install(); }
@@ -29,7 +30,7 @@ struct machine : actors::clock {
   int64_t now_ms() const override { return true_ms + error_ms; }
   int64_t steady_ms() const override { return true_ms - booted_ms; }
 
-  void install() { node = std::make_unique<actors::node_clock>(*this, std::nullopt, day); }
+  void install() { node = std::make_unique<actors::node_clock>(*this, std::nullopt, options); }
 
   void run(int64_t ms) {
     node->update(1);
@@ -40,11 +41,13 @@ struct machine : actors::clock {
   void restart(int64_t down_ms, int64_t trust_delay_ms = day) {
     const auto saved = node->state();
     booted_ms = true_ms += down_ms;
-    node = std::make_unique<actors::node_clock>(*this, saved, trust_delay_ms);
+    options.clock_trust_delay_ms = trust_delay_ms;
+    node = std::make_unique<actors::node_clock>(*this, saved, options);
   }
 
   bool doubts() const { return node->read().doubt.is_doubted(); }
   int64_t earliest_ms() const { return node->read().earliest_ms(); }
+  int64_t plausible_ms() const { return node->read().plausible_ms(); }
 };
 
 struct three_machines {
@@ -145,6 +148,85 @@ BOOST_FIXTURE_TEST_CASE(a_server_that_is_off_every_night_still_reaches_each_date
   }
 }
 
+BOOST_AUTO_TEST_CASE(an_outage_is_plausible_up_to_the_setting) {
+  for (const auto limit : {30 * day, 2 * day})
+    for (const auto gap : {6 * minute, day, limit, limit + hour, year}) {
+      machine x;
+      x.options.plausible_outage_ms = limit;
+      x.restart(gap);
+      BOOST_TEST(x.earliest_ms() == first_ms);
+      BOOST_TEST(x.plausible_ms() == (gap <= limit ? x.true_ms : first_ms));
+    }
+}
+
+BOOST_FIXTURE_TEST_CASE(a_jump_is_not_plausible_even_after_a_restart, machine) {
+  restart(7 * day);
+  error_ms = 3 * day;
+  run(minute);
+  BOOST_TEST(plausible_ms() == true_ms);
+  restart(2 * day);
+  BOOST_TEST(plausible_ms() == true_ms);
+  error_ms = 0;
+  restart(hour);
+  BOOST_TEST(plausible_ms() == true_ms);
+}
+
+BOOST_AUTO_TEST_CASE(a_clock_that_is_wrong_at_the_start_counts_once_it_is_corrected) {
+  for (const auto wrong_by : {-50 * year, -10 * day, 10 * day, year})
+    for (const auto is_stopped : {false, true}) {
+      machine x;
+      x.restart(20 * day);
+      x.error_ms = wrong_by;
+      x.restart(7 * day);
+      x.run(10 * minute);
+      x.error_ms = 0;
+      if (is_stopped)
+        x.restart(minute);
+      x.run(minute);
+      // A time after the trusted one was taken for right, so its correction is a jump.
+      if (wrong_by != -10 * day || is_stopped)
+        BOOST_TEST(x.plausible_ms() == x.true_ms, wrong_by / day << " days, " << is_stopped);
+      x.error_ms = 5 * day;
+      x.run(minute);
+      BOOST_TEST(x.plausible_ms() <= x.true_ms);
+      BOOST_TEST(x.earliest_ms() < first_ms + hour);
+    }
+}
+
+BOOST_FIXTURE_TEST_CASE(a_server_that_runs_two_hours_a_week_catches_up_after_a_day, machine) {
+  for (int week = 1; week <= 13; ++week) {
+    restart((7 * day) - (2 * hour));
+    BOOST_TEST(plausible_ms() == true_ms);
+    run(2 * hour - minute);
+    BOOST_TEST(doubts() == (week < 13));
+  }
+}
+
+BOOST_FIXTURE_TEST_CASE(a_late_start_needs_an_hour_of_its_own, machine) {
+  restart(7 * day);
+  run(day - minute);
+  error_ms = 20 * day;
+  restart(0);
+  run(hour - minute);
+  BOOST_TEST(earliest_ms() == true_ms);
+  run(minute);
+  BOOST_TEST(!doubts());
+}
+
+BOOST_FIXTURE_TEST_CASE(an_operator_confirms_only_the_time_that_the_node_has, machine) {
+  for (const auto gap : {day, year}) {
+    restart(gap);
+    BOOST_TEST(!node->confirm(true_ms + hour));
+    run(0);
+    BOOST_TEST(doubts());
+    BOOST_TEST(node->confirm(true_ms));
+    run(0);
+    BOOST_TEST(!doubts());
+    restart(minute);
+    BOOST_TEST(!doubts());
+  }
+}
+
 BOOST_FIXTURE_TEST_CASE(a_new_command_from_a_wrong_clock_is_doubted, machine) {
   BOOST_TEST(!node->doubt_about(true_ms - 1'000, true).is_doubted());
   BOOST_TEST(node->doubt_about(true_ms - year, true).behind_ms == year);
@@ -179,6 +261,19 @@ BOOST_FIXTURE_TEST_CASE(a_majority_that_jumps_together_confirms_nothing, three_m
   gossip(3, day);
   for (const auto& x : all)
     BOOST_TEST(!x.doubts());
+}
+
+BOOST_FIXTURE_TEST_CASE(an_outage_counts_as_far_as_the_majority_has_seen_it, three_machines) {
+  all[0].error_ms = 10 * day;
+  for (auto& x : all)
+    x.restart(7 * day);
+  for (const auto count : {2U, 3U}) {
+    gossip(count);
+    for (uint32_t i = 0; i < count; ++i) {
+      BOOST_TEST(all.at(i).plausible_ms() == all.at(i).true_ms);
+      BOOST_TEST(all.at(i).earliest_ms() < first_ms + hour);
+    }
+  }
 }
 
 BOOST_FIXTURE_TEST_CASE(a_node_that_was_down_trusts_what_the_majority_trusts, three_machines) {

@@ -94,6 +94,33 @@ describe('a wrong clock', { concurrency: 3 }, () => {
     await eventually(async () => (await results(cluster)) === 1, 'the result');
   });
 
+  test('after an outage a report counts at once, and a deletion waits for the operator', async t => {
+    const cluster = await open(t, 1);
+    await requestDeletion(cluster, 'village');
+    await createSeason(cluster);
+    await report(cluster, 1);
+    for (const days of [20, 40]) await cluster.restart(days * day);
+    await cluster.signIn();
+    await eventually(async () => (await results(cluster)) === 1, 'the result');
+    await cluster.untilDoubt(true);
+    assert.match(cluster.operate(['nodes']), /40 days ahead of the last trusted time after an outage.*confirm-time/u);
+    assert.ok(await exists(cluster, 'village'));
+    assert.match(cluster.operate(['confirm-time']), /^Confirmed the time: /u);
+    await cluster.untilDoubt(false);
+    await eventually(async () => !(await exists(cluster, 'village')), 'the deletion');
+    assert.match(cluster.operate(['history', 'audit/cluster']), /confirm the time/u);
+  });
+
+  test("a command gets the cluster's time, not its sender's", async t => {
+    const cluster = await open(t, 1);
+    for (const error of [-day, day]) {
+      cluster.shift(error, [2]);
+      cluster.operate(['send', 'team.create', 'league=town.1', `team=t${error}`, `name=T${error}`, '--id', `id${error}`], 2);
+      const [record] = cluster.operate(['history', `team/town/t${error}`]).split('\n').filter(Boolean).map(x => JSON.parse(x));
+      assert.ok(Math.abs(record.cause.time_ms - Date.now()) < hour * 1000, JSON.stringify(record));
+    }
+  });
+
   test('periods that begin under a wrong clock keep their length after the correction', async t => {
     const cluster = await open(t, 1);
     await createSeason(cluster);
@@ -151,6 +178,14 @@ describe('a wrong clock', { concurrency: 3 }, () => {
     cluster.shift(0);
     await eventually(() => cluster.untilDoubt(false, 3), 'the correction');
     for (const league of leagues) await eventually(() => exists(cluster, league), league);
+
+    // An operator can.
+    cluster.shift(year);
+    await cluster.signIn();
+    for (const id of [1, 2, 3]) await cluster.untilDoubt(true, id);
+    const confirmed = JSON.parse(cluster.operate(['shell', '--yes', '--format', 'json', '-c', 'confirm-time']));
+    assert.deepEqual(confirmed.confirmed, [1, 2, 3]);
+    for (const league of leagues) await eventually(async () => !(await exists(cluster, league)), league);
   });
 
   test("another application's timers neither fire early nor stay parked", async t => {

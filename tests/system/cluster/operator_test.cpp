@@ -481,6 +481,7 @@ BOOST_AUTO_TEST_CASE(anybody_is_an_operator_until_there_is_one) {
   visitor fan{cluster};
   BOOST_TEST(fan.questions().log_in("en/fan", "another horse battery").has_value());
   is_refused(fan.questions().set_log_level(1, "info"), FORBIDDEN);
+  is_refused(fan.questions().confirm_time(), FORBIDDEN);
   // What he did by other means he may tell, and it is told as it was.
   BOOST_TEST(fan.questions().note("send by a fan", "ok").has_value());
   BOOST_TEST(fan.questions().note("\033[31m" + std::string(3'000'000, 'x'), "ok").has_value());
