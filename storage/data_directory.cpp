@@ -21,7 +21,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr auto lock_file_name = "touchline.lock";
 constexpr auto probe_name = "touchline.probe";
 constexpr auto aside_name = "aside";
 

@@ -13,6 +13,9 @@
 
 namespace touchline::storage {
 
+/// The file that the process of a data directory keeps locked.
+inline constexpr const char* lock_file_name = "touchline.lock";
+
 /// A data directory that belongs to this process until the object dies, or the process does, in
 /// whatever way: the kernel drops the lock with the last descriptor, so that a lock file left
 /// behind by `kill -9` is no obstacle. A child made by `fork` shares the lock until it calls

@@ -1,5 +1,6 @@
 #include "nodes/access/local_cluster.hpp"
 
+#include "nodes/security/fallback_socket.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "nodes/security/readable_file.hpp"
 
@@ -10,11 +11,12 @@ namespace touchline::nodes {
 
 namespace {
 
-/// A directory that this user may not look for counts as present.
+/// A directory counts as present if this user may not look for it, or if it was deleted while its
+/// node is running.
 bool has_local_directory(const node_configuration& node) {
   std::error_code failed;
   return std::filesystem::exists(node.data_directory, failed)
-         || failed == std::errc::permission_denied;
+         || failed == std::errc::permission_denied || find_hidden_server(node.data_directory);
 }
 
 } // namespace
@@ -50,7 +52,8 @@ std::optional<connection> find_local_cluster(const configuration& config) {
     out.tls = {tls->ca, tls->certificate_of(own.id), tls->key_of(own.id)};
   // A shared certificate is enough, and also works before this node has joined.
   if (!config.cluster->shares_certificate()
-      && !why_unreadable(own.data_directory / identity_key_file))
+      && (!why_unreadable(own.data_directory / identity_key_file)
+          || find_hidden_server(own.data_directory)))
     out.owned = own.data_directory;
   return out;
 }

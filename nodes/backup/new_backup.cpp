@@ -63,13 +63,15 @@ private:
   std::uint32_t partitions_;
 };
 
-/// The channel of a connection that somebody else keeps.
+/// The channel of a connection that somebody else keeps. It also reads partitions that are paused.
 class borrowed_channel final : public read_channel {
 public:
   explicit borrowed_channel(read_channel& channel) : channel_{channel} {}
 
   tl::expected<StoreReply, refusal> ask(std::uint32_t partition, const StoreQuery& query) override {
-    return channel_.ask(partition, query);
+    auto tolerant = query;
+    tolerant.set_accepts_uncommitted(true);
+    return channel_.ask(partition, tolerant);
   }
 
 private:

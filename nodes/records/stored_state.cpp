@@ -1,12 +1,14 @@
 #include "nodes/records/stored_state.hpp"
 
+#include "nodes/security/fallback_socket.hpp"
 #include "nodes/records/state_replay.hpp"
 
 namespace touchline::nodes {
 
 tl::expected<void, std::string> check_stored(const configuration& config) {
   std::error_code failed;
-  if (std::filesystem::exists(config.data_directory / "data.mdb", failed))
+  if (std::filesystem::exists(config.data_directory / "data.mdb", failed)
+      || find_hidden_server(config.data_directory))
     return {};
   if (failed == std::errc::permission_denied)
     return tl::unexpected{"The data directory " + config.data_directory.string()

@@ -5,6 +5,7 @@
 #include "actors/runtime/subscriptions/feed.hpp"
 #include "actors/runtime/subscriptions/replacements.hpp"
 #include "actors/runtime/subscriptions/subscription_list.hpp"
+#include "actors/runtime/time/deadline_table.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/backup/restore/entity_rebuild.hpp"
@@ -12,11 +13,13 @@
 #include "nodes/records/stored_state.hpp"
 #include "nodes/subscriptions/stored_feed.hpp"
 #include "nodes/tenants/tenant_writer.hpp"
+#include "text/counted.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -91,7 +94,8 @@ amendment_list amendments_of_effects(const storage::store& from) {
     return tl::unexpected{pauses.error()};
   std::vector<std::string> names;
   for (const auto& effect : actors::installed_effects()) {
-    if (effect.options.is_safe_to_repeat)
+    if (effect.options.is_safe_to_repeat
+        || extension<tenant_rules>().holds_only_pending_calls(effect.number))
       continue;
     auto& all = *pauses->mutable_paused();
     const auto known = std::find_if(
@@ -130,6 +134,20 @@ tl::expected<entity_rebuild, std::string> replay_restored(const storage::store& 
   return entity;
 }
 
+Record record_of_restore(const entity_rebuild& entity, int64_t now_ms) {
+  return record_of_load(entity.position() + 1, "restore", now_ms);
+}
+
+tl::expected<void, std::string> append_restored(storage::store& to, entity_rebuild& entity,
+                                                const Record& record) {
+  storage::write_batch batch;
+  return entity.add(record, batch).and_then([&] {
+    batch.append(entity.address(), record.position(), record.SerializeAsString());
+    entity.put_into(batch);
+    return to.commit({&batch, 1}).map_error([](const auto& why) { return why.text + '.'; });
+  });
+}
+
 tl::expected<void, std::string> append_amendment(storage::store& to,
                                                  const restore_amendment& change, int64_t now_ms) {
   auto entity = replay_restored(to, change.address);
@@ -137,14 +155,59 @@ tl::expected<void, std::string> append_amendment(storage::store& to,
     return tl::unexpected{std::move(entity.error())};
   if (entity->is_deleted())
     return {};
-  auto record = record_of_load(entity->position() + 1, "restore", now_ms);
+  auto record = record_of_restore(*entity, now_ms);
   record.mutable_event()->Add(change.events.begin(), change.events.end());
-  storage::write_batch batch;
-  return entity->add(record, batch).and_then([&] {
-    batch.append(change.address, record.position(), record.SerializeAsString());
-    entity->put_into(batch);
-    return to.commit({&batch, 1}).map_error([](const auto& why) { return why.text + '.'; });
-  });
+  return append_restored(to, *entity, record);
+}
+
+/// By the effect's name.
+using held_calls = std::map<std::string, uint64_t>;
+
+/// Records the entity's pending calls again, marked as a load would mark them.
+tl::expected<void, std::string> hold_calls_of(storage::store& in, const std::string& address,
+                                              int64_t now_ms, held_calls& held) {
+  auto entity = replay_restored(in, address);
+  if (!entity)
+    return tl::unexpected{std::move(entity.error())};
+  auto record = record_of_restore(*entity, now_ms);
+  for (const auto& [id, call] : entity->calls().open()) {
+    const auto effect = call.request().number();
+    if (!actors::is_effect(call) || !extension<tenant_rules>().holds_only_pending_calls(effect))
+      continue;
+    auto& marked = *record.mutable_calls()->add_opened() = call;
+    marked.set_is_loaded(true);
+    ++held[catalogue_data::find(effect)->name];
+  }
+  if (!record.has_calls())
+    return {};
+  return append_restored(in, *entity, record);
+}
+
+/// Returns a note for the operator, or an empty string if no call was pending.
+tl::expected<std::string, std::string> hold_pending_calls(storage::store& in, int64_t now_ms) {
+  constexpr size_t page_size = 1'024;
+  held_calls held;
+  for (std::string after;;) {
+    const auto page = in.deadlines(after, page_size);
+    if (!page)
+      return tl::unexpected{page.error().text + '.'};
+    if (page->empty())
+      break;
+    for (const auto& x : *page)
+      if (actors::stored_deadline::decode(x.deadline_ms).has_effects)
+        if (auto done = hold_calls_of(in, x.address, now_ms, held); !done)
+          return tl::unexpected{std::move(done.error())};
+    after = page->back().address;
+  }
+  if (held.empty())
+    return {};
+  std::vector<std::string> counts;
+  for (const auto& [name, count] : held)
+    counts.push_back(counted(count, "pending call") + " of " + name);
+  return fmt::format("Held {}, because the old cluster may already have run them. Start the server, "
+                     "review them with `effects` in the shell, and enter `effects retry` to run "
+                     "them.",
+                     fmt::join(counts, " and "));
 }
 
 } // namespace
@@ -166,6 +229,11 @@ tl::expected<std::vector<std::string>, std::string> amend_restored_state(
         return tl::unexpected{std::move(done.error())};
     }
   }
+  auto held = how.is_from_backup ? hold_pending_calls(restored, how.now_ms) : std::string{};
+  if (!held)
+    return tl::unexpected{std::move(held.error())};
+  if (!held->empty())
+    notes.push_back(std::move(*held));
   return notes;
 }
 

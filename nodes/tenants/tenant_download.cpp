@@ -198,32 +198,61 @@ private:
   uint32_t revision_ = oldest_file_revision();
 };
 
-tenant_outcome check_unlocked(league_access& access, const std::vector<std::string>& tenants) {
-  const auto locks = read_locks_of(access, tenants);
-  if (!locks)
-    return tl::unexpected{locks.error()};
-  if (!locks->empty())
-    return tl::unexpected{actors::tenant_locked(locks->front().tenant())};
+tenant_outcome check_unlocked(const storage::store& from, uint32_t partitions,
+                              const std::vector<std::string>& tenants) {
+  for (uint32_t i = 0; i < partitions; ++i) {
+    const auto locks = actors::read_tenant_locks(from, actors::loader_address(i, partitions));
+    if (!locks)
+      return tl::unexpected{actors::to_refusal(locks.error())};
+    for (const auto& tenant : tenants)
+      if (actors::find_lock(*locks, tenant))
+        return tl::unexpected{actors::tenant_locked(tenant)};
+  }
   return {};
+}
+
+/// `catch_up` makes the store show all locks that are committed.
+tl::expected<std::string, refusal> download_unlocked(
+  const storage::store& from, uint32_t partitions, const std::vector<std::string>& tenants,
+  const std::function<tenant_outcome()>& catch_up) {
+  const auto check = [&] {
+    return catch_up().and_then([&] { return check_unlocked(from, partitions, tenants); });
+  };
+  auto file = check().and_then(
+    [&] { return write_tenant_file(from, tenants, actors::system_clock().now_ms()); });
+  if (auto unlocked = file ? check() : tenant_outcome{}; !unlocked)
+    return tl::unexpected{std::move(unlocked.error())};
+  return file;
 }
 
 } // namespace
 
-tl::expected<std::vector<std::string>, refusal> tenants_to_download(league_access& access,
-                                                                    const std::string& tenant) {
+void settle_for_download(league_access& access) {
   // Flows of other tenants may be stuck, so a timeout is no reason to give up.
   access.settle(stored_record_timeout_ms);
+}
+
+tl::expected<std::vector<std::string>, refusal> tenants_to_download(league_access& access,
+                                                                    const std::string& tenant) {
+  settle_for_download(access);
   return extension<tenant_rules>().joined_tenants(access.store(), tenant);
 }
 
 tl::expected<std::string, refusal> download_tenants(league_access& access,
                                                     const std::vector<std::string>& tenants) {
-  auto file = check_unlocked(access, tenants).and_then([&] {
-    return write_tenant_file(access.store(), tenants, actors::system_clock().now_ms());
+  return download_unlocked(access.store(), access.routes().partitions(), tenants, [&access] {
+    return access.wait_until_readable(stored_record_timeout_ms)
+             ? tenant_outcome{}
+             : refuse(UNAVAILABLE,
+                      phrase("download.unreadable",
+                             "The latest changes cannot be read at the moment. Try again later."));
   });
-  if (auto unlocked = file ? check_unlocked(access, tenants) : tenant_outcome{}; !unlocked)
-    return tl::unexpected{std::move(unlocked.error())};
-  return file;
+}
+
+tl::expected<std::string, refusal> download_stored_tenants(const storage::store& from,
+                                                           uint32_t partitions,
+                                                           const std::vector<std::string>& tenants) {
+  return download_unlocked(from, partitions, tenants, [] { return tenant_outcome{}; });
 }
 
 tl::expected<std::string, refusal> write_tenant_file(const storage::store& from,

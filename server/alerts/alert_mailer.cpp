@@ -37,7 +37,8 @@ problem_texts texts_of(const std::vector<cluster::Trouble>& problems, uint32_t s
     return std::ranges::count(problems, kind, &cluster::Trouble::kind) > 0;
   };
   const auto is_stopped_by_disk
-    = has(cluster::full_disk_trouble) && !has(cluster::unreachable_problem);
+    = (has(cluster::full_disk_trouble) || has(cluster::lost_files_trouble))
+      && !has(cluster::unreachable_problem);
   problem_texts out;
   for (const auto& x : problems) {
     if (is_stopped_by_disk && x.kind() == cluster::no_leader_trouble)

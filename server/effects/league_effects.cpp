@@ -3,6 +3,7 @@
 #include "messages/league/administration/league_effects.hpp"
 #include "server/deletion/deletion_effect.hpp"
 #include "server/entries/entry_email.hpp"
+#include "server/history/league_move_rules.hpp"
 #include "server/mail/mail_effect.hpp"
 #include "server/push/push_effect.hpp"
 #include "server/retention/retention_effect.hpp"
@@ -164,8 +165,9 @@ private:
 template <class Message>
 void add_league_effect(application& app, effect_options options, uint32_t concurrency = 1) {
   options.concurrency = concurrency;
-  // A restore itself holds back emails, discards alerts and restarts grace periods.
-  options.is_safe_to_repeat = true;
+  // For the others, a restore marks queued emails as failed, discards alerts and restarts grace
+  // periods.
+  options.is_safe_to_repeat = !is_single_email(number_of<Message>);
   const auto run
     = [](const Message& request, const effect_attempt& attempt) -> result_of_call<Message> {
     const auto* node

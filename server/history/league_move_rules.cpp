@@ -6,6 +6,8 @@
 #include "actors/league/pyramid/league_description.hpp"
 #include "actors/league/sign_up/sign_up_register.hpp"
 #include "messages/league/administration/league_deletion.hpp"
+#include "messages/league/administration/sign_up.hpp"
+#include "messages/league/entries/entry_applications.hpp"
 #include "messages/league/privacy/rules_lease.hpp"
 #include "messages/league/pyramid.hpp"
 #include "nodes/backup/restore/tenant_rules.hpp"
@@ -251,6 +253,9 @@ public:
     return done.map([&out] { return std::move(out); });
   }
 
+  /// A pause would also stop the emails of new sign-ups and entries.
+  bool holds_only_pending_calls(uint32_t effect) const override { return is_single_email(effect); }
+
   bool guards_privacy(std::string_view kind) const override {
     return kind == "team-manager" || kind == "site";
   }
@@ -279,6 +284,10 @@ public:
 };
 
 } // namespace
+
+bool is_single_email(uint32_t effect) {
+  return effect == number_of<SignUpMail> || effect == number_of<EntryMail>;
+}
 
 void add_move_rules(application& app) {
   app.extend<nodes::tenant_rules>(std::make_shared<league_move_rules>());

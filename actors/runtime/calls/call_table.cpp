@@ -34,7 +34,7 @@ void call_table::apply(const CallChanges& changes) {
   last_id_ = std::max(last_id_, changes.last_id());
   for (const auto& call : changes.opened()) {
     last_id_ = std::max(last_id_, call.id());
-    if (open_.emplace(call.id(), call).second && is_effect(call))
+    if (open_.insert_or_assign(call.id(), call).second && is_effect(call))
       ++effects_;
   }
   for (const auto& call : changes.deferred())

@@ -54,6 +54,8 @@ struct seen_cluster {
   std::vector<Trouble> broken_links = {};
   /// Nothing if it is not measured.
   std::optional<disk_space> space = {};
+  /// Which data file was deleted or replaced; empty if none was.
+  std::string lost_files = {};
 };
 
 /// How far clocks may differ.

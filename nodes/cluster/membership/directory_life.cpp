@@ -36,14 +36,22 @@ bool continues(const Life& life, const Life& known) {
          || life.before(static_cast<int>(back)) == known.mark();
 }
 
-tl::expected<Life, refusal> begin_life(storage::store& store, const Node& node, uint64_t mark,
-                                       uint64_t accepted_ms) {
+tl::expected<Life, refusal> stored_life(const storage::store& store) {
   auto stored = store.meta(own_row);
   if (!stored)
     return tl::unexpected{actors::to_refusal(stored.error())};
   Life last;
   if (*stored && !last.ParseFromString(**stored))
     last.Clear();
+  return last;
+}
+
+tl::expected<Life, refusal> begin_life(storage::store& store, const Node& node, uint64_t mark,
+                                       uint64_t accepted_ms) {
+  const auto stored = stored_life(store);
+  if (!stored)
+    return stored;
+  const auto& last = *stored;
   Life next;
   next.set_node(node.id());
   next.set_incarnation(node.incarnation());

@@ -25,6 +25,9 @@ inline constexpr int remembered_lives = 64;
 /// there is nothing to compare.
 bool continues(const Life& life, const Life& known);
 
+/// The last life that began. Its mark is 0 if none has.
+tl::expected<Life, refusal> stored_life(const storage::store& store);
+
 /// Begins the next life of the directory of `node`, and stores it. `accepted_ms` is not 0 when an
 /// operator accepts what it has.
 tl::expected<Life, refusal> begin_life(storage::store& store, const Node& node, uint64_t mark,

@@ -6,6 +6,7 @@
 #include "nodes/application/installed_application.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
+#include "nodes/security/fallback_socket.hpp"
 #include "nodes/telemetry/program_version.hpp"
 #include "storage/encryption/directory_key.hpp"
 
@@ -68,6 +69,13 @@ storage::result<void> check_directory_revision(const storage::store& store,
 
 storage::result<std::unique_ptr<storage::lmdb_store>> open_own_directory(
   storage::lmdb_options options, const std::filesystem::path& original) {
+  // That server's lock is on a file that is no longer in the directory, or the server cannot be
+  // found there. Opening the directory would read other data than it has, or create an empty one.
+  if (const auto server = nodes::find_hidden_server(options.path))
+    return tl::unexpected<storage::storage_error>{
+      {storage::error_code::in_use, "the data directory " + options.path.string()
+                                      + " is in use by process " + std::to_string(server->process)
+                                      + "; stop that process or choose another directory"}};
   // The store keeps a copy of its options, which must not refer to this function's variables.
   const auto partitions = std::make_shared<std::optional<std::uint32_t>>();
   options.precondition

@@ -51,7 +51,9 @@ void node_actor::replica_said(const replica_news& x) {
   if (x.disk_failed)
     for (auto& [partition, replica] : environment_->replicas->all())
       send(replica, disk_failure{x.failure});
-  if (!x.failure.empty() && !x.disk_full && environment_->alone)
+  // A server stays up with lost files, because it has the only way to read them.
+  const auto is_paused = x.disk_full || (x.files_lost && !environment_->watched_directory.empty());
+  if (!x.failure.empty() && !is_paused && environment_->alone)
     environment_->failure->set({STORAGE_FAILED, x.failure + '.'});
   if (x.leader != 0)
     learn_leader(x.partition, x.term, consensus::node_of(x.leader));

@@ -37,7 +37,7 @@ refusal node_actor::no_leader(uint32_t partition) const {
     const auto& x = state->second;
     if (x.disk_full && alone)
       return {DISK_FULL, x.failure + advice_on_full_disk};
-    return {UNAVAILABLE, x.failure + '.'};
+    return {x.files_lost && alone ? STORAGE_FAILED : UNAVAILABLE, x.failure + '.'};
   }
   return {
     UNAVAILABLE,

@@ -2,8 +2,10 @@
 
 #include "messages/runtime/access_policy.hpp"
 #include "nodes/access/league_session.hpp"
+#include "nodes/access/remote_store.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/backup/restore/tenant_rules.hpp"
+#include "nodes/command_line/commands/copy_source.hpp"
 #include "nodes/configuration/whole_file.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/records/stored_state.hpp"
@@ -46,11 +48,20 @@ int download_tenant(const common_options& options, const tenant_arguments& args)
   auto out = whole_file::create(args.file, args.overwrite, storage::private_file_mode);
   if (!out)
     return fail(out.error());
-  const auto access = open_access(options);
-  if (!access)
-    return fail(access.error().text);
-  const auto tenants = tenants_to_download(**access, tenant);
-  const auto file = tenants.and_then([&](const auto& x) { return download_tenants(**access, x); });
+  // Only a node can accept a loss.
+  if (options.config.accept_loss)
+    if (const auto node = open_access(options); !node)
+      return fail(node.error().text);
+  const auto from = open_copy_source(options);
+  if (!from)
+    return fail(from.error());
+  if (from->access)
+    settle_for_download(*from->access);
+  const auto partitions = from->source.partitions;
+  const remote_store store{*from->source.reads, partitions};
+  const auto tenants = extension<tenant_rules>().joined_tenants(store, tenant);
+  const auto file
+    = tenants.and_then([&](const auto& x) { return download_stored_tenants(store, partitions, x); });
   if (!file)
     return fail(file.error().text);
   if (const auto written = out->write(*file).and_then([&] { return out->finish(); }); !written)

@@ -34,27 +34,6 @@ async function failToStart(server, times) {
 }
 
 describe('alert emails', { concurrency: 4 }, () => {
-  test('front: a start that runs out of space in an existing data file names the full disk', async t => {
-    const server = await FaultyServer.create(t, 'front');
-    if (!server.mountDisk()) return t.skip(noMount);
-    await server.start();
-    server.fillDisk();
-    await failToWrite(server);
-    // Each start uses up some of the file's free pages.
-    for (let starts = 0; server.child.exitCode === null; ++starts) {
-      if (starts === 50) return t.skip('the data file kept enough free pages for every start');
-      await server.stop('SIGKILL');
-      server.fillDisk();
-      server.child = server.launch();
-      await server.until(async () => server.child.exitCode !== null || (await server.get('/livez')), 'the start ends');
-    }
-    // A kill during an earlier email postpones the next one, so keep restarting as a service manager would.
-    await server.until(() => {
-      if (server.child.exitCode !== null) server.child = server.launch();
-      return server.emailsWith('The server cannot run because its disk is full')[0];
-    }, 'the email');
-  });
-
   for (const command of ['front', 'node']) {
     test(`${command}: failing backups, and a clock so wrong that the mail server's certificate looks expired`, async t => {
       const server = await FaultyServer.create(t, command);

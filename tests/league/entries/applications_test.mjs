@@ -138,6 +138,37 @@ test('applications expire, also after a restore', async t => {
   await becomes(() => tracesIn(site.node.data, ['Unsworth', 'Rejewski', 'Pendlebury', '@vale.test']), []);
 });
 
+test('a restore holds the pending emails of sign-ups and applications, and no others', async t => {
+  const site = await HostingSite.open(t);
+  const x = await EntryLeague.create(site, 'vale');
+  x.admin = 'op';
+  await x.saveForm();
+  site.mail.refuse('451 Try again later');
+  await x.send('Elm');
+  await site.post('', { mail: 'sam@club.test' });
+  const backup = path.join(site.node.folder, 'backup');
+  await site.command('backup', backup);
+  await site.node.kill();
+  site.mail.accept();
+  rmSync(site.node.data, { recursive: true });
+  assert.match(await site.command('restore', backup), /Held 1 pending call of entry\.mail and 1 .* signup\.mail/u);
+  await site.start();
+  await site.signIn('op');
+
+  const calls = async () => (await x.must('GET', '/v1/cluster/effects')).calls;
+  const held = async () => (await calls()).filter(call => call.state === 'held').length;
+  await x.apply('Fir');
+  await site.requestCode('kim@club.test');
+  await becomes(held, 2);
+  assert.deepEqual([...site.emailsTo(x.mailOf('Elm')), ...site.emailsTo('sam@club.test')], []);
+
+  await site.command('restore', backup, '--league', 'vale', '--running', '--yes');
+  await becomes(held, 2);
+  await x.must('POST', '/v1/cluster/effects/retry', {});
+  await x.emailTo(x.mailOf('Elm'), /./u);
+  await site.linkOf('sam@club.test');
+});
+
 test('a server without email says so, and still takes answers from clubs', async t => {
   const site = await HostingSite.open(t);
   const x = await EntryLeague.create(site, 'vale');

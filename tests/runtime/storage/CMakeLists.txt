@@ -11,6 +11,7 @@ touchline_test(storage_test
     layout_test.cpp
     lmdb_log_test.cpp
     lmdb_store_test.cpp
+    lost_files_test.cpp
     memory_store_test.cpp
     opening_test.cpp
     redo_journal_test.cpp

@@ -18,3 +18,4 @@ target_include_directories(touchline_next PRIVATE ${PROJECT_SOURCE_DIR})
 touchline_only_tests(touchline_next)
 
 touchline_node_test(cluster_ledger_test ledger_test.mjs LABELS cluster)
+touchline_node_test(unwritable_data_test unwritable_data_test.mjs LABELS cluster)
