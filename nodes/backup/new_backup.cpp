@@ -16,6 +16,7 @@
 #include "nodes/cluster/membership/directory_rows.hpp"
 #include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"
+#include "nodes/security/key_fingerprint.hpp"
 #include "nodes/telemetry/program_version.hpp"
 #include "storage/streams/record_facts.hpp"
 
@@ -466,6 +467,7 @@ BackupHead next_head(const backup_source& from, const std::vector<stored_backup>
   head.set_number(earlier.empty() ? 1 : earlier.back().head.number() + 1);
   head.set_birth(from.birth);
   head.set_cluster(from.cluster);
+  head.set_key_fingerprint(from.key_fingerprint);
   head.set_partitions(from.partitions);
   head.set_version(program_version());
   if (from.schema != schema_of(earlier))
@@ -496,7 +498,9 @@ tl::expected<backup_source, std::string> source_of(cluster_access& access) {
                        reply->map().cluster(),
                        true,
                        layout_for(reply->map()),
-                       reply->map().schema()};
+                       reply->map().schema(),
+                       &actors::system_clock(),
+                       reply->key_fingerprint()};
 }
 
 tl::expected<backup_source, std::string> source_of(std::shared_ptr<const storage::store> stored) {
@@ -525,7 +529,9 @@ tl::expected<backup_source, std::string> source_of(std::shared_ptr<const storage
                        map.cluster(),
                        false,
                        layout_for(map),
-                       map.schema()};
+                       map.schema(),
+                       &actors::system_clock(),
+                       key_fingerprint(map.identity_key())};
 }
 
 backup_result<erasure_list> erasures_of(const backup_source& from) {

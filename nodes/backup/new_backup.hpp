@@ -37,6 +37,8 @@ struct backup_source {
   std::string schema = {};
   /// Dates the backup unless it `is_in_use`: a running cluster's own clocks do that.
   const actors::clock* time = &actors::system_clock();
+  /// See BackupHead.
+  std::string key_fingerprint = {};
 };
 
 /// What a running cluster has; `access` outlives it.

@@ -213,11 +213,12 @@ tl::expected<std::string, std::string> hold_pending_calls(storage::store& in, in
 } // namespace
 
 tl::expected<std::vector<std::string>, std::string> amend_restored_state(
-  storage::store& restored, const restore_circumstances& how) {
+  storage::store& restored, const restore_circumstances& how, const revocation_source& later) {
   std::vector<std::string> notes;
   for (const auto& list :
        {amendments_of_feeds(restored, how), amendments_of_subscriptions(restored),
-        amendments_of_effects(restored), extension<tenant_rules>().amendments(restored, how)}) {
+        amendments_of_effects(restored), amendments_of_tokens(restored, later),
+        extension<tenant_rules>().amendments(restored, how)}) {
     if (!list)
       return tl::unexpected{list.error()};
     for (const auto& change : *list) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodes/backup/restore/tenant_rules.hpp"
+#include "nodes/tenants/restored_tokens.hpp"
 
 #include <string>
 #include <vector>
@@ -10,9 +11,10 @@
 namespace touchline::nodes {
 
 /// Gives the feeds new positions (shown_positions.hpp), takes subscriptions back to their feeds'
-/// ends, pauses the effects that are not safe to repeat, and adds the application's amendments.
+/// ends, pauses the effects that are not safe to repeat, repeats the `later` revocations of service
+/// tokens, and adds the application's amendments.
 /// Returns their notes. Nothing else may use the store meanwhile.
 tl::expected<std::vector<std::string>, std::string> amend_restored_state(
-  storage::store& restored, const restore_circumstances& how);
+  storage::store& restored, const restore_circumstances& how, const revocation_source& later = {});
 
 } // namespace touchline::nodes

@@ -12,9 +12,6 @@
 
 namespace touchline::actors {
 
-namespace {
-
-/// The first digits of the hash.
 std::string service_token_id(const StoredServiceToken& token) {
   constexpr size_t id_bytes = 6;
   std::array<char, 2 * id_bytes + 1> digits{};
@@ -22,6 +19,8 @@ std::string service_token_id(const StoredServiceToken& token) {
                         reinterpret_cast<const unsigned char*>(token.hash().data()),
                         std::min(id_bytes, token.hash().size()));
 }
+
+namespace {
 
 ServiceTokenDetails service_token_details(const StoredServiceToken& token) {
   ServiceTokenDetails out;

@@ -18,6 +18,11 @@ inline constexpr int64_t max_service_token_days = 3'650;
 /// The size of a SHA-256 hash.
 inline constexpr size_t service_hash_bytes = 32;
 
+inline constexpr std::string_view service_tokens_address = "service-tokens/cluster";
+
+/// The first digits of the token's hash.
+std::string service_token_id(const StoredServiceToken& token);
+
 /// The refusal of a service token that is unknown or revoked.
 refusal invalid_service_token();
 

@@ -19,6 +19,7 @@
 #include "nodes/backup/new_backup.hpp"
 #include "nodes/backup/restore/restore_point.hpp"
 #include "nodes/backup/restore/restored_directory.hpp"
+#include "nodes/backup/restore/restored_key.hpp"
 #include "nodes/backup/restore/survivors.hpp"
 #include "nodes/backup/restore/tenant_rules.hpp"
 #include "nodes/cluster/membership/schema.hpp"
@@ -403,7 +404,7 @@ int print_problems(const std::vector<std::string>& problems, bool accepted) {
 
 /// Says how a league goes on that has a directory of its own now.
 void print_next_steps(const directory_request& where, const restored_league& restored,
-                      bool has_new_key) {
+                      const std::string& key_note) {
   for (const auto& note : restored.notes)
     std::cout << note << '\n';
   if (!restored.warning.empty())
@@ -412,11 +413,8 @@ void print_next_steps(const directory_request& where, const restored_league& res
             << counted(where.partitions, "partition")
             << ". Other nodes must join with empty data directories. Use a new folder for this "
                "cluster's backups.\n";
-  if (has_new_key)
-    std::cout
-      << "The cluster has a new signing key. Users must sign in again, and invitations and "
-         "signed links must be sent again. Restored service tokens still work, even if they "
-         "were revoked after the backup.\n";
+  if (!key_note.empty())
+    std::cout << key_note << '\n';
 }
 
 /// Selects the entities of the tenant that the option names; empty without the option.
@@ -577,10 +575,23 @@ tl::expected<directory_request, std::string> target_of_restore(const common_opti
   return check_vacant(where.directory).map([&where] { return std::move(where); });
 }
 
-auto amendment_of(bool is_from_backup) {
-  return [is_from_backup](storage::store& records) {
+auto amendment_of(bool is_from_backup, revocation_source later = {}) {
+  return [is_from_backup, later = std::move(later)](storage::store& records) {
     return amend_restored_state(
-      records, {.now_ms = actors::system_clock().now_ms(), .is_from_backup = is_from_backup});
+      records, {.now_ms = actors::system_clock().now_ms(), .is_from_backup = is_from_backup},
+      later);
+  };
+}
+
+/// Empty if everything is restored. Its arguments must outlive it.
+revocation_source later_revocations(const backup_arguments& args, const some_backups& some,
+                                    const optional_key& key) {
+  if (args.moment.empty())
+    return {};
+  return [&some, &key]() -> revoked_tokens {
+    if (const auto there = some.place->download(some.all); !there)
+      return tl::unexpected{there.error().text};
+    return read_revoked_tokens(some.all, key);
   };
 }
 
@@ -611,6 +622,7 @@ int restore_beside(const common_options& options, directory_request where,
   where.applied = where.erasures;
   where.key = (*others)->key();
   where.partitions = (*others)->partitions();
+  const auto key_note = signing_key_note(where);
   const end_signals signals;
   const auto restored = restore_tenant_beside(*tenant, **others, where, options.config,
                                               [&signals] { return signals.wait(0); });
@@ -623,7 +635,7 @@ int restore_beside(const common_options& options, directory_request where,
     std::cout << "Applied " << counted(where.applied.size(), "erasure") << ".\n";
   std::cout << "The users of the restored " << extension<tenant_rules>().name()
             << " must sign in again.\n";
-  print_next_steps(where, *restored, !where.key);
+  print_next_steps(where, *restored, key_note);
   return end_backup_output();
 }
 
@@ -655,7 +667,7 @@ int restore(const common_options& options, const arguments& common, const backup
   const auto& used = moment->used;
   where.partitions = options.config.sets_partitions ? options.config.runtime.partitions
                                                     : used.back().head.partitions();
-  where.amend = amendment_of(true);
+  where.amend = amendment_of(true, later_revocations(args, *some, *key));
   auto erasures = erasures_of_folder(*some->place, some->all, *key);
   if (!erasures)
     return fail(erasures.error().text);
@@ -669,8 +681,7 @@ int restore(const common_options& options, const arguments& common, const backup
   const auto records = open_moment(*moment, *key, where.erasures, what.stop);
   if (!records)
     return fail(records.error());
-  std::error_code ignored;
-  const auto has_key = fs::exists(where.directory / identity_key_file, ignored);
+  const auto key_note = signing_key_note(where, some->all);
   auto restored = restore_directory(**records, what, where);
   if (!restored)
     return fail(restored.error());
@@ -679,7 +690,7 @@ int restore(const common_options& options, const arguments& common, const backup
   print_restored(*restored, *moment, where);
   if (!where.applied.empty())
     std::cout << "Applied " << counted(where.applied.size(), "later erasure") << ".\n";
-  print_next_steps(where, *restored, !has_key);
+  print_next_steps(where, *restored, key_note);
   return end_backup_output();
 }
 
@@ -755,6 +766,7 @@ int recover(const backup_arguments& args) {
   where.key = (*left)->key();
   where.amend = amendment_of(false);
   where.accept_problems = args.accept_problems;
+  const auto key_note = signing_key_note(where);
   rebuild_request what;
   what.stop = [&signals] { return signals.wait(0); };
   const auto restored = (*left)->erasures().and_then([&](const erasure_list& erasures) {
@@ -776,7 +788,7 @@ int recover(const backup_arguments& args) {
               << " that depended on missing entries.\n";
   if (!where.applied.empty())
     std::cout << "Applied " << counted(where.applied.size(), "erasure") << " again.\n";
-  print_next_steps(where, *restored, !where.key);
+  print_next_steps(where, *restored, key_note);
   std::cout
     << "The old nodes cannot join with their existing data. Empty their data directories first.\n";
   return end_backup_output();

@@ -17,5 +17,6 @@ touchline_tests(backup_storage_tests
   TIMEOUT 600)
 
 touchline_node_test(backup_clock_test backup_clock_test.mjs LABELS cluster)
+touchline_node_test(restored_credentials_test restored_credentials_test.mjs)
 # The stored cluster has fixed ports, and other tests start it too.
 set_tests_properties(stored_backups_test PROPERTIES RESOURCE_LOCK stored_cluster_ports)
