@@ -193,8 +193,13 @@ tl::expected<std::unique_ptr<cluster_node>, refusal> cluster_node::start(
   auto done = setup.id == 0 ? node->wait_until_leading() : node->listen(setup);
   if (!done)
     return tl::unexpected{done.error()};
-  if (setup.id == 0 && setup.has_door)
+  if (setup.id == 0 && setup.has_door) {
+    // It calls nobody, but sends the heartbeats without which programs would hang up.
+    node->connector_ = std::make_unique<cluster::connector>(*node->system_, node->peer_environment_,
+                                                            node->peers_, cluster::wire_hello{},
+                                                            connector_options_of(setup.config));
     node->open_door();
+  }
   return node;
 }
 

@@ -80,8 +80,7 @@ std::string message_json(const google::protobuf::Message& message) {
 
 json body_of(const answer& reply, const message_info& info) {
   const auto* type = info.reply_descriptor;
-  // Without a body, a command is answered by its receipt, and a read by the default values.
-  if (!type || (reply.body.empty() && info.mode != message_mode::read))
+  if (!type)
     return nullptr;
   std::unique_ptr<google::protobuf::Message> body{
     google::protobuf::MessageFactory::generated_factory()->GetPrototype(type)->New()};

@@ -213,7 +213,9 @@ std::string session::explain(const refusal& why) const {
     return "Stopped.";
   if (why.code == UNAUTHENTICATED)
     return why.text + " Try `login ACCOUNT`.";
-  if (why.code == UNAVAILABLE || why.code == DEADLINE_EXCEEDED)
+  // A healthy cluster can also take too long, for example if a reply is deferred.
+  if (why.code == UNAVAILABLE
+      || (why.code == DEADLINE_EXCEEDED && access_->partition_without_leader()))
     return why.text
            + " Check `nodes` and `partitions`: each partition needs a majority of its replicas to "
              "be up.";

@@ -8,4 +8,5 @@ endforeach()
 
 touchline_node_test(effect_settings_test settings_test.mjs)
 touchline_node_test(running_effects_test running_test.mjs LABELS cluster)
+touchline_node_test(sent_replies_test sent_replies_test.mjs)
 touchline_node_test(stored_effects_test stored_test.mjs LABELS cluster)

@@ -70,6 +70,11 @@ touchline::task<> handle_order(touchline::workflow<Order>& w, Place place) {
     order.set_stage("failed");
     order.set_failure(why.text.text());
   });
+  // These orders get an empty reply, or none.
+  if (place.order() == "blank")
+    w.answer(Order{});
+  if (place.order() == "blank" || place.order() == "silent")
+    co_await w.sleep(24h);
   w.status().set_stage("placed");
   w.answer(w.status());
   // Stands for a release that adds a step without `since`.

@@ -2,6 +2,8 @@
 #include <boost/test/unit_test.hpp>
 
 #include "messages/league/administration/league_deletion.hpp"
+#include "nodes/access/connect_access.hpp"
+#include "nodes/cluster/peers/connection_watch.hpp"
 #include "server/league_application.hpp"
 #include "tests/support/free_port.hpp"
 #include "tests/support/front/served_cluster.hpp"
@@ -90,6 +92,17 @@ BOOST_FIXTURE_TEST_CASE(a_single_server_serves_stops_and_starts_again, single_se
     const auto list = server.client().ask(teams_in("en.1"));
     return !list || list->teams().empty();
   }));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_single_server_keeps_an_idle_connection, single_server) {
+  const auto server = value_of(start_with({file}));
+  nodes::configuration config;
+  config.data_directory = folder / "data";
+  const auto access = value_of(nodes::connect_access(nodes::find_door(config).value(), config));
+  BOOST_TEST_REQUIRE(eventually([&] { return !!access->routes().at(0); }));
+  const auto connection = access->routes().at(0);
+  std::this_thread::sleep_for(std::chrono::milliseconds{2 * cluster::watch_options{}.silence_ms});
+  BOOST_TEST((access->routes().at(0) == connection));
 }
 
 BOOST_FIXTURE_TEST_CASE(wrong_options_start_nothing, single_server) {
