@@ -27,9 +27,13 @@ std::optional<std::string> check_query_pool(const detail::application_parts& app
     return fmt::format(
       R"(The query pool "{}" needs 1 to {} `threads`, and a `max_waiting` above zero.)", pool.name,
       max_query_threads);
+  if (pool.timeout.count() <= 0)
+    return fmt::format(R"(The query pool "{}" needs a `timeout` above zero, or `no_timeout`.)",
+                       pool.name);
   for (const auto& other : declared_query_pools(app))
     if (other.name == pool.name
-        && (other.threads != pool.threads || other.max_waiting != pool.max_waiting))
+        && (other.threads != pool.threads || other.max_waiting != pool.max_waiting
+            || other.timeout != pool.timeout))
       return fmt::format(
         R"(Two query pools are named "{}", but have different limits. Rename one.)", pool.name);
   return std::nullopt;

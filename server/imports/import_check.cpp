@@ -22,9 +22,11 @@ bool is_season_stated(const imported_season& season) {
 constexpr size_t max_part_keys = 256;
 
 /// The keys that begin with `key`, as those of its groups and age groups do.
-std::set<std::string> keys_of_parts(league_access& access, const std::string& key) {
+tl::expected<std::set<std::string>, refusal> keys_of_parts(league_access& access,
+                                                           const std::string& key) {
   const std::string kind = "fixture-manager/";
-  front::wait_for_records_of_kind(access, kind + key + "-*");
+  if (const auto written = front::wait_for_records_of_kind(access, kind + key + "-*"); !written)
+    return tl::unexpected{written.error()};
   std::set<std::string> out;
   const auto prefix = kind + key + '-';
   for (std::string after; out.size() < max_part_keys;) {
@@ -47,6 +49,56 @@ bool continues(const imported_season& season, stored_seasons& stored) {
   return league::continued_season(stored.matches_of(file, season.choice), file.season, false,
                                   stored.nearest())
          != nullptr;
+}
+
+tl::expected<bool, refusal> is_new_division(league_access& access, const std::string& key) {
+  const stored_seasons stored{access, key};
+  if (const auto& failure = stored.failure())
+    return tl::unexpected{*failure};
+  return stored.is_empty();
+}
+
+/// Warns if a stated name makes a new division, although the file's own name leads to its matches.
+tl::expected<void, refusal> check_former_division(league_access& access, imported_season& season) {
+  const auto& key = season.file.former_key;
+  stored_seasons stored{access, key};
+  const auto is_continued = continues(season, stored);
+  if (const auto& failure = stored.failure())
+    return tl::unexpected{*failure};
+  if (is_continued)
+    season.add_note(league::warning_phrase(
+      phrase("check.other-division",
+             "{name} is a new division, but the file seems to continue {division, division}. To "
+             "update that division instead, import the file into it{hint, api}.",
+             {{"name", season.file.league}, {"division", key}, {"hint", " with --into " + key}})));
+  return {};
+}
+
+/// Asks which part of a division is meant, because a week's file may have only one of the groups
+/// that an earlier file had.
+tl::expected<void, refusal> check_division_parts(league_access& access,
+                                                 const imported_season& season,
+                                                 const std::set<std::string>& keys,
+                                                 league::interpretation& how) {
+  league::open_question question{league::topic::into, season.into_subject};
+  size_t parts = 0;
+  for (const auto& key : keys) {
+    stored_seasons stored{access, key};
+    parts += stored.is_empty() ? 0 : 1;
+    if (continues(season, stored))
+      question.alternatives.push_back(key);
+    if (const auto& failure = stored.failure())
+      return tl::unexpected{*failure};
+  }
+  if (parts < 2 || question.alternatives.empty())
+    return {};
+  question.alternatives.push_back(season.plan.league);
+  question.text = phrase("check.part-of-division",
+                         "{name} would be a new division, but the file seems to continue one "
+                         "of its groups or age groups. Choose the division to import into.",
+                         {{"name", season.file.league}});
+  how.ask(std::move(question));
+  return {};
 }
 
 /// Offers to leave out a finding's rows, or to empty one of their cells.
@@ -104,10 +156,14 @@ tl::expected<void, refusal> keep_former_keys(league_access& access,
       if (!former || (check_permission && check_permission(former->league, former->season)))
         continue;
       stored_seasons stored{access, former->league};
-      if (stored.is_called(x.file.league) && stored_seasons{access, own->league}.is_empty())
-        key = former->league;
+      const auto is_former
+        = stored.is_called(x.file.league) ? is_new_division(access, own->league) : false;
       if (const auto& failure = stored.failure())
         return tl::unexpected{*failure};
+      if (!is_former)
+        return tl::unexpected{is_former.error()};
+      if (*is_former)
+        key = former->league;
     }
     if (const auto at = replaced.find(own->league); at != replaced.end() && !at->second.empty())
       x.choice.league = how.decide(
@@ -116,8 +172,10 @@ tl::expected<void, refusal> keep_former_keys(league_access& access,
   return {};
 }
 
-void check_new_divisions(league_access& access, std::span<imported_season> seasons,
-                         const import_permission& check_permission, league::interpretation& how) {
+tl::expected<void, refusal> check_new_divisions(league_access& access,
+                                                std::span<imported_season> seasons,
+                                                const import_permission& check_permission,
+                                                league::interpretation& how) {
   std::set<std::string> targets;
   for (const auto& x : seasons)
     targets.insert(x.plan.league);
@@ -128,35 +186,24 @@ void check_new_divisions(league_access& access, std::span<imported_season> seaso
   for (auto& x : seasons) {
     const auto& own = x.plan.league;
     if (!x.choice.league.empty() || how.find(league::topic::into, x.into_subject) != nullptr
-        || !checked.insert(own).second || !stored_seasons{access, own}.is_empty())
+        || !checked.insert(own).second)
       continue;
-    // A stated name makes a new division, although the file's own name may lead to its matches.
+    const auto is_new = is_new_division(access, own);
+    if (!is_new)
+      return tl::unexpected{is_new.error()};
+    if (!*is_new)
+      continue;
     if (const auto& key = x.file.former_key; !key.empty() && is_other(key, x))
-      if (stored_seasons stored{access, key}; continues(x, stored))
-        x.add_note(league::warning_phrase(phrase(
-          "check.other-division",
-          "{name} is a new division, but the file seems to continue {division, division}. To "
-          "update that division instead, import the file into it{hint, api}.",
-          {{"name", x.file.league}, {"division", key}, {"hint", " with --into " + key}})));
-    // A week's file may have only one of the groups that an earlier file had.
-    league::open_question question{league::topic::into, x.into_subject};
-    size_t parts = 0;
-    for (const auto& key : keys_of_parts(access, own))
-      if (is_other(key, x)) {
-        stored_seasons stored{access, key};
-        parts += stored.is_empty() ? 0 : 1;
-        if (continues(x, stored))
-          question.alternatives.push_back(key);
-      }
-    if (parts < 2 || question.alternatives.empty())
-      continue;
-    question.alternatives.push_back(own);
-    question.text = phrase("check.part-of-division",
-                           "{name} would be a new division, but the file seems to continue one "
-                           "of its groups or age groups. Choose the division to import into.",
-                           {{"name", x.file.league}});
-    how.ask(std::move(question));
+      if (auto done = check_former_division(access, x); !done)
+        return done;
+    auto parts = keys_of_parts(access, own);
+    if (!parts)
+      return tl::unexpected{parts.error()};
+    std::erase_if(*parts, [&](const std::string& key) { return !is_other(key, x); });
+    if (auto done = check_division_parts(access, x, *parts, how); !done)
+      return done;
   }
+  return {};
 }
 
 bool continue_season(imported_season& season, std::span<const imported_season> all,

@@ -17,8 +17,10 @@ tl::expected<void, refusal> keep_former_keys(league_access& access,
                                              league::interpretation& how);
 
 /// Warns or asks if a planned season would create a division, but seems to continue another.
-void check_new_divisions(league_access& access, std::span<imported_season> seasons,
-                         const import_permission& check_permission, league::interpretation& how);
+tl::expected<void, refusal> check_new_divisions(league_access& access,
+                                                std::span<imported_season> seasons,
+                                                const import_permission& check_permission,
+                                                league::interpretation& how);
 
 /// Gives a season that was not stated the key of the stored season that it continues. Returns
 /// whether the key has changed, so that the season must be planned again.

@@ -304,7 +304,9 @@ void import_job::review(league_access& access, season_importer& importer) {
     read({});
     return review(access, importer);
   }
-  check_new_divisions(access, seasons_, request_.check_permission, how_);
+  if (auto checked = check_new_divisions(access, seasons_, request_.check_permission, how_);
+      !checked)
+    return refuse(checked.error());
   report_findings(check_outcome(planned()), seasons_.front(), how_);
   if (auto wrong = check_distinct_targets(seasons_))
     return refuse({INVALID_ARGUMENT, std::move(*wrong)}, "into");

@@ -16,7 +16,8 @@ namespace {
 
 template <class State>
 tl::expected<State, refusal> state_at(league_access& access, const std::string& address) {
-  front::wait_for_records(access, address);
+  if (const auto written = front::wait_for_records(access, address); !written)
+    return tl::unexpected{written.error()};
   if (const auto last = access.store().last_position(address); last && *last == 0)
     return State{};
   return read_state_of<State>(access.store(), address).map_error([](const auto&) {

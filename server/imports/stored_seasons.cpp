@@ -18,8 +18,10 @@ stored_seasons::stored_seasons(league_access& access, std::string league)
   : store_{access.store()},
     league_{std::move(league)},
     reads_{access} {
-  front::wait_for_records_of_kind(access, "fixture-manager/" + league_);
-  if (auto keys = season_keys_of(store_, league_))
+  if (auto written = front::wait_for_records_of_kind(access, "fixture-manager/" + league_);
+      !written)
+    failure_ = std::move(written.error());
+  else if (auto keys = season_keys_of(store_, league_))
     keys_ = std::move(*keys);
   else
     failure_ = refusal{UNAVAILABLE, league_unreadable()};

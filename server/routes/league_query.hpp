@@ -19,7 +19,8 @@
 namespace touchline::front {
 
 /// For administrators' reads of whole leagues. Visitors use the default pool.
-inline constexpr query_pool league_pool{"leagues", 2, max_waiting_league_reads};
+inline constexpr query_pool league_pool{"leagues", 2, max_waiting_league_reads,
+                                        std::chrono::minutes{1}};
 
 /// The services of the gateway that runs a query or route.
 league_services& services_of(query_context& current);

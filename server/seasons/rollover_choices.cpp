@@ -127,7 +127,8 @@ tl::expected<RolloverConfirm, refusal> read_rollover_choices(
   if (auto wrong = actors::check_league_key(request.pyramid()))
     return tl::unexpected{*wrong};
   const auto address = "pyramid/" + request.pyramid();
-  front::wait_for_records(access, address);
+  if (const auto written = front::wait_for_records(access, address); !written)
+    return tl::unexpected{written.error()};
   auto attempt = std::make_shared<last_attempt>(request.season());
   stream_folds reader{access.store(), attempt->bytes()};
   const auto last = access.store().last_position(address);

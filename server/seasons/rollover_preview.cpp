@@ -84,11 +84,16 @@ tl::expected<RolloverPlan, refusal> plan_from_states(const state_source& states,
 
 tl::expected<RolloverPlan, refusal> preview_rollover(league_access& access,
                                                      const RolloverRequest& request) {
-  const auto stored = [&access](const std::string& address) {
-    front::wait_for_records(access, address);
+  tl::expected<void, refusal> written;
+  const auto stored = [&](const std::string& address) -> tl::expected<std::string, std::string> {
+    if (written)
+      written = front::wait_for_records(access, address);
+    if (!written)
+      return tl::unexpected{written.error().text.text()};
     return read_state(access.store(), address);
   };
-  return plan_from_states(stored, request);
+  auto plan = plan_from_states(stored, request);
+  return written.and_then([&plan] { return std::move(plan); });
 }
 
 } // namespace touchline::nodes

@@ -15,7 +15,8 @@ namespace {
 tl::expected<actors::TeamManagerState, refusal> stored_team_manager(league_access& access,
                                                                     const std::string& pyramid) {
   const auto address = "team-manager/" + pyramid;
-  front::wait_for_records(access, address);
+  if (const auto written = front::wait_for_records(access, address); !written)
+    return tl::unexpected{written.error()};
   auto state = read_state_of<actors::TeamManagerState>(access.store(), address);
   if (!state)
     return refuse(UNAVAILABLE, league_unreadable());

@@ -58,7 +58,10 @@ tl::expected<void, refusal> add_undescribed_divisions(league_access& access, opt
   const auto listed = actors::listed_keys(described);
   std::vector<actors::undescribed_division> found;
   for (const auto& tenant : agreed_tenants(reads, described)) {
-    front::wait_for_records_of_kind(access, "fixture-manager/" + tenant + '*');
+    if (const auto written
+        = front::wait_for_records_of_kind(access, "fixture-manager/" + tenant + '*');
+        !written)
+      return tl::unexpected{written.error()};
     const auto keys = only ? *only : stored_competitions(access, tenant);
     if (!keys)
       return tl::unexpected{keys.error()};

@@ -71,7 +71,8 @@ tl::expected<void, refusal> add_to_index(actors::client& client,
 tl::expected<void, refusal> index_stored_accounts(nodes::league_access& access,
                                                   actors::client& client) {
   const std::string prefix = "identity/";
-  wait_for_records_of_kind(access, "identity");
+  if (const auto written = wait_for_records_of_kind(access, "identity"); !written)
+    return tl::unexpected{written.error()};
   for (std::string after;;) {
     auto page = access.store().addresses(prefix, after, default_listed_accounts);
     if (!page)

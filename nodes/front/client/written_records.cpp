@@ -5,6 +5,7 @@
 #include "actors/runtime/time/clock.hpp"
 
 #include <caf/scoped_actor.hpp>
+#include <caf/telemetry/metric_registry.hpp>
 
 #include <chrono>
 #include <limits>
@@ -15,7 +16,10 @@ namespace touchline::front {
 
 namespace {
 
-constexpr std::chrono::milliseconds record_wait_timeout{max_wait_for_records_ms};
+constexpr std::chrono::milliseconds record_wait_timeout{entity_wait_ms};
+
+/// The pause before a partition that is restarting is asked again.
+constexpr std::chrono::milliseconds store_retry_pause{50};
 
 /// True as well when the store does not answer: whoever reads it next says so.
 bool is_written(const storage::store& store, const actors::entity_row& x) {
@@ -31,14 +35,14 @@ void hasten_writing(caf::scoped_actor& self, const caf::actor& partition) {
   std::this_thread::sleep_for(std::chrono::milliseconds{1});
 }
 
+/// False if it cannot tell, for example because the partition is restarting or on another node.
 /// Entities that are not in memory have written everything.
 bool wait_for(nodes::league_access& league, const caf::actor& partition,
               const actors::entity_rows_query& query) {
-  // Another node's, whose store is read through it.
   if (!partition)
-    return true;
+    return false;
   const auto& time = actors::system_clock();
-  const auto deadline = time.steady_ms() + max_wait_for_records_ms;
+  const auto deadline = time.steady_ms() + entity_wait_ms;
   caf::scoped_actor self{league.system()};
   std::optional<actors::entity_rows> found;
   self->request(partition, record_wait_timeout, query)
@@ -54,15 +58,18 @@ bool wait_for(nodes::league_access& league, const caf::actor& partition,
 
 } // namespace
 
-bool wait_for_records(nodes::league_access& league, const std::string& address) {
+tl::expected<void, refusal> wait_for_records(nodes::league_access& league,
+                                             const std::string& address) {
   const auto& routes = league.routes();
-  return wait_for(league, routes.here(routes.index_of(address)), {address, {}, {}, 1});
+  if (wait_for(league, routes.here(routes.index_of(address)), {address, {}, {}, 1}))
+    return {};
+  return wait_for_all_records(league);
 }
 
 bool wait_for_position(nodes::league_access& league, const std::string& address,
                        uint64_t position) {
   const auto& time = actors::system_clock();
-  const auto deadline = time.steady_ms() + max_wait_for_records_ms;
+  const auto deadline = time.steady_ms() + entity_wait_ms;
   const auto& routes = league.routes();
   for (;;) {
     const auto last = league.store().last_position(address);
@@ -78,14 +85,37 @@ bool wait_for_position(nodes::league_access& league, const std::string& address,
   }
 }
 
-void wait_for_records_of_kind(nodes::league_access& league, const std::string& kind) {
+tl::expected<void, refusal> wait_for_records_of_kind(nodes::league_access& league,
+                                                     const std::string& kind) {
   const auto& routes = league.routes();
+  const actors::entity_rows_query all{{}, kind + "/*", {}, std::numeric_limits<size_t>::max()};
   for (uint32_t i = 0; i < routes.partitions(); ++i)
-    wait_for(league, routes.here(i), {{}, kind + "/*", {}, std::numeric_limits<size_t>::max()});
+    if (!wait_for(league, routes.here(i), all))
+      return wait_for_all_records(league);
+  return {};
 }
 
-void wait_for_all_records(nodes::league_access& league) {
-  league.wait_until_readable(max_wait_for_records_ms);
+tl::expected<void, refusal> wait_for_all_records(nodes::league_access& league) {
+  const auto& time = actors::system_clock();
+  const auto deadline = time.steady_ms() + max_wait_for_records_ms;
+  for (auto left = max_wait_for_records_ms; left > 0; left = deadline - time.steady_ms()) {
+    if (league.wait_until_readable(left))
+      return {};
+    if (league.failure())
+      break;
+    std::this_thread::sleep_for(store_retry_pause);
+  }
+  league.system()
+    .metrics()
+    .counter_singleton(
+      "touchline", "store-wait-timeouts",
+      "Reads refused because acknowledged changes did not reach the store in time.", "1", true)
+    ->inc();
+  return refuse(
+    UNAVAILABLE,
+    phrase("http.store-behind",
+           "The server is still saving recent changes, so it cannot read them yet. Try "
+           "again in a minute. If this continues, ask its operator to check the disk."));
 }
 
 } // namespace touchline::front

@@ -77,7 +77,8 @@ void message_handler::send_command(const shared_exchange& x, std::string id) {
 
 void message_handler::check_account_deletion(const shared_exchange& x, std::string id) {
   const auto check = [this, x, id = std::move(id)] {
-    wait_for_all_records(services_.access);
+    if (const auto written = wait_for_all_records(services_.access); !written)
+      return x->refuse(problem_of(written.error()));
     if (const auto why = nodes::check_last_administrator(
           services_.access.store(), *x->holder, touchline::text_field(*x->message, "account")))
       return x->refuse(problem_of(*why));
@@ -224,7 +225,8 @@ void message_handler::finish_with_stamp(const shared_exchange& x, const answer& 
   run_on(services_.store_worker, x, [this, reply](const exchange& y) {
     const auto& what = *y.where.found;
     auto address = catalogue_data::addresses_of(*what.info, *y.message).front();
-    wait_for_records(services_.access, address);
+    if (const auto written = wait_for_records(services_.access, address); !written)
+      return response_of(problem_of(written.error()));
     auto bytes = services_.access.store().read_record(address, reply.position);
     Record record;
     if (!bytes || !*bytes || !record.ParseFromString(**bytes))

@@ -228,7 +228,8 @@ cluster_resource::result cluster_resource::show_history(const operator_request& 
     if (const auto why
         = cluster::check_authority(cluster::authority_of(how.caller), cluster::need::act))
       return tl::unexpected{problem_of(*why)};
-  wait_for_all_records(services_.access);
+  if (const auto written = wait_for_all_records(services_.access); !written)
+    return tl::unexpected{problem_of(written.error())};
   return data_of_report(
     reports::history_report({nodes::background_store_of(services_.access)},
                             {*address, how.number("from"), how.number("to").value_or(UINT64_MAX),

@@ -81,7 +81,8 @@ http_response flow_response(nodes::league_access& access, const std::string& id,
   auto whole = nodes::read_flow(access.store(), id);
   // Steps may be acknowledged but not yet in the store. A completed flow has no further ones.
   if (whole && (whole->steps.empty() || !whole->summary.open.empty())) {
-    wait_for_all_records(access);
+    if (const auto written = wait_for_all_records(access); !written)
+      return response_of(problem_of(written.error()));
     whole = nodes::read_flow(access.store(), id);
   }
   if (!whole && whole.error().code == storage::error_code::too_large)

@@ -8,11 +8,43 @@
 
 namespace touchline::front {
 
+namespace {
+
+tl::unexpected<refusal> query_stopped() {
+  return refuse(DEADLINE_EXCEEDED, "The query has exceeded its time limit.");
+}
+
+/// Refuses further reads once its query has been asked to stop.
+class stoppable_views final : public view_reader {
+public:
+  stoppable_views(std::unique_ptr<view_reader> views, std::stop_token stop)
+    : views_{std::move(views)},
+      stop_{std::move(stop)} {}
+
+  bool is_incomplete() const override { return views_->is_incomplete(); }
+
+  tl::expected<view_page<touchline::detail::encoded_row>, refusal> read_rows(
+    std::string_view name, const view_range& range) override {
+    return stop_.stop_requested() ? query_stopped() : views_->read_rows(name, range);
+  }
+
+  tl::expected<uint64_t, refusal> count_rows(std::string_view name,
+                                             const view_range& range) override {
+    return stop_.stop_requested() ? query_stopped() : views_->count_rows(name, range);
+  }
+
+private:
+  const std::unique_ptr<view_reader> views_;
+  const std::stop_token stop_;
+};
+
+} // namespace
+
 gateway_query::gateway_query(gateway& runtime, gateway_hooks& own, exchange& x)
   : services_{runtime},
     hooks_{own},
     request_{x},
-    views_{runtime.views.reader()} {}
+    views_{std::make_unique<stoppable_views>(runtime.views.reader(), stop_.get_token())} {}
 
 tl::expected<std::string, problem> gateway_query::run() {
   const log_context traced{{}, request_.trace.traceparent()};
@@ -34,6 +66,8 @@ tl::unexpected<refusal> gateway_query::reject(const problem& why) {
 tl::expected<void, refusal> gateway_query::ask_entity(uint32_t number,
                                                       const google::protobuf::Message& read,
                                                       google::protobuf::Message& reply) {
+  if (stop_.stop_requested())
+    return query_stopped();
   const auto info = nodes::find_entity_read(number);
   if (!info)
     return tl::unexpected{info.error()};
@@ -51,6 +85,14 @@ tl::expected<void, refusal> gateway_query::ask_entity(uint32_t number,
   if (!reply.ParseFromString(result.reply.body))
     return refuse(DAMAGED, "The server could not decode the reply to " + (*info)->name + '.');
   return {};
+}
+
+std::function<void(const problem&)> detached_refusal(const shared_exchange& x) {
+  auto body = std::exchange(x->request.body, {});
+  const auto copy = std::make_shared<exchange>(*x);
+  x->request.body = std::move(body);
+  // The copy's `reply` can refer to the original.
+  return [x, copy](const problem& why) { copy->refuse(why); };
 }
 
 } // namespace touchline::front

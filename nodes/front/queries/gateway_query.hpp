@@ -26,6 +26,10 @@ public:
   view_reader& views() override { return *views_; }
   origin caller() const override { return request_.sender(); }
   int64_t now_ms() const override { return services_.time.now_ms(); }
+  std::stop_token stop() const override { return stop_.get_token(); }
+
+  /// For `timed_call::stop`.
+  const std::stop_source& stop_source() const noexcept { return stop_; }
 
   gateway& services() const noexcept { return services_; }
   gateway_hooks& hooks() const noexcept { return hooks_; }
@@ -44,8 +48,12 @@ private:
   gateway& services_;
   gateway_hooks& hooks_;
   exchange& request_;
+  const std::stop_source stop_;
   const std::unique_ptr<view_reader> views_;
   std::optional<problem> rejected_;
 };
+
+/// Refuses `x` through a copy of it, so that a function that has timed out can go on using `x`.
+std::function<void(const problem&)> detached_refusal(const shared_exchange& x);
 
 } // namespace touchline::front

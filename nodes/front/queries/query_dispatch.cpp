@@ -44,8 +44,7 @@ void dispatch_query(gateway& services, gateway_hooks& hooks, const shared_exchan
                     const std::function<void(const answer&)>& then) {
   const auto& info = *x->where.found->info;
   const auto current = std::make_shared<gateway_query>(services, hooks, *x);
-  const auto run = [&hooks, &info, x, current, then](const std::optional<problem>& refused) {
-    auto body = refused ? tl::unexpected{*refused} : current->run();
+  const auto deliver = [&hooks, &info, x, then](tl::expected<std::string, problem>& body) {
     if (!body)
       return x->refuse(body.error());
     answer reply;
@@ -54,8 +53,13 @@ void dispatch_query(gateway& services, gateway_hooks& hooks, const shared_exchan
       return then(reply);
     hooks.filter_answer(x, reply, then);
   };
-  hooks.when_readable(x, [&services, &info, x, run] {
-    services.queries.post(nodes::find_query(info.number)->pool.name, run, x->request.share);
+  const auto run = [current, deliver]() -> timed_call::delivery {
+    return std::bind_front(deliver, current->run());
+  };
+  hooks.when_readable(x, [&services, &info, x, current, run] {
+    services.queries.post_timed(nodes::find_query(info.number)->pool,
+                                {info.name, run, detached_refusal(x), current->stop_source()},
+                                x->request.share);
   });
 }
 

@@ -1,6 +1,7 @@
 // The threads on which a gateway runs queries.
 #pragma once
 
+#include "nodes/access/periodic_thread.hpp"
 #include "nodes/front/client/worker.hpp"
 #include "nodes/front/http/problem.hpp"
 
@@ -10,14 +11,40 @@
 #include <chrono>
 #include <functional>
 #include <map>
+#include <memory>
+#include <mutex>
 #include <optional>
+#include <set>
+#include <stop_token>
 #include <string>
 #include <string_view>
 
+namespace touchline {
+struct query_pool;
+} // namespace touchline
+
 namespace touchline::front {
 
-/// A query that has waited this long for a thread is refused with OVERLOADED when its turn comes.
+/// A query that has waited this long for a thread is refused with OVERLOADED.
 inline constexpr int64_t max_query_wait_ms = 30'000;
+
+/// How often time limits are checked.
+inline constexpr int64_t query_watch_ms = 250;
+
+/// A call of a query's or route's function. Either its result is delivered or it is refused, once.
+struct timed_call {
+  /// Delivers a result to the caller.
+  using delivery = std::function<void()>;
+
+  /// The query or route, for the log.
+  std::string name;
+  /// Runs the function on the pool. It must not answer the caller, because it may be too late.
+  std::function<delivery()> run;
+  /// Called on any thread. With DEADLINE_EXCEEDED, `run` may still be running. Must not block.
+  std::function<void(const problem&)> refuse;
+  /// Is asked to stop at the pool's `timeout`.
+  std::stop_source stop;
+};
 
 /// A worker for each `query_pool` of the installed application. Thread safe.
 class query_pools {
@@ -29,6 +56,10 @@ public:
 
   /// Calls `run` once: on the pool, or at once if its queue is full.
   void post(std::string_view pool, const job& run, const actors::share_key& share = {});
+
+  /// Like `post`, but refuses the call as soon as it has waited or run for too long, even if all of
+  /// the pool's threads are stuck.
+  void post_timed(const query_pool& pool, timed_call call, const actors::share_key& share = {});
 
   /// The worker of a pool that a query uses, for other jobs that must share its threads.
   worker& worker_of(std::string_view pool);
@@ -45,11 +76,27 @@ public:
   void close();
 
 private:
+  using time_point = std::chrono::steady_clock::time_point;
+  struct watched_call;
+  using shared_call = std::shared_ptr<watched_call>;
+
+  std::optional<problem> check_turn(time_point deadline);
+  problem why_not_queued() const;
+  void run_timed(const shared_call& call);
+  void watch(const shared_call& call);
+  /// True for the one caller that gets to answer the call.
+  bool unwatch(const shared_call& call);
+  void refuse_overdue();
+
   const std::chrono::milliseconds max_wait_;
   std::atomic<bool> is_closed_ = false;
   std::atomic<uint64_t> expired_ = 0;
   std::atomic<uint64_t> aborted_streams_ = 0;
+  std::atomic<uint64_t> timed_out_ = 0;
+  std::mutex mutex_;
+  std::set<shared_call> watched_;
   std::map<std::string_view, worker> workers_;
+  std::optional<nodes::periodic_thread> watch_thread_;
 };
 
 } // namespace touchline::front

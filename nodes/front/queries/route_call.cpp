@@ -32,23 +32,32 @@ public:
 
   /// Queues the route's function or, once the response has begun, the next chunk.
   void post() {
-    services_.queries.post(declared_.options.pool.name,
-                           std::bind_front(&route_call::run, shared_from_this(),
-                                           std::make_shared<gateway_query>(services_, hooks_, *x_)),
-                           x_->request.share);
+    const auto current = std::make_shared<gateway_query>(services_, hooks_, *x_);
+    timed_call call{declared_.options.name,
+                    std::bind_front(&route_call::run, shared_from_this(), current),
+                    stream_ ? std::bind_front(&route_call::refuse_chunk, shared_from_this())
+                            : detached_refusal(x_),
+                    current->stop_source()};
+    services_.queries.post_timed(declared_.options.pool, std::move(call), x_->request.share);
   }
 
 private:
-  void run(const std::shared_ptr<gateway_query>& current, const std::optional<problem>& refused) {
+  timed_call::delivery run(const std::shared_ptr<gateway_query>& current) {
     const log_context traced{{}, x_->trace.traceparent()};
-    if (refused)
-      return stream_ ? retry(*refused) : x_->refuse(*refused);
-    if (stream_)
-      return continue_stream(*current);
-    if (auto out = make_response(*current))
-      x_->respond(std::move(*out));
-    else
-      x_->refuse(out.error());
+    if (!stream_)
+      return [x = x_, out = make_response(*current)]() mutable {
+        out ? x->respond(std::move(*out)) : x->refuse(out.error());
+      };
+    if (stream_->has_ended())
+      return [] {};
+    return [self = shared_from_this(), current, chunk = next_chunk(*current)] {
+      self->continue_stream(*current, chunk);
+    };
+  }
+
+  /// A chunk that has timed out cannot be made again, because its function may still be running.
+  void refuse_chunk(const problem& why) {
+    why.code == DEADLINE_EXCEEDED ? abort_stream(why.detail.text()) : retry(why);
   }
 
   /// The reason may quote data that the caller is not allowed to see, so only the log has it.
@@ -133,10 +142,7 @@ private:
     });
   }
 
-  void continue_stream(query_context& current) {
-    if (stream_->has_ended())
-      return;
-    const auto chunk = next_chunk(current);
+  void continue_stream(query_context& current, const chunk_result& chunk) {
     if (!chunk)
       return abort_stream(chunk.error().text.text());
     // It is too late for the header that says so.
@@ -155,6 +161,7 @@ private:
   }
 
   void abort_stream(std::string_view reason) {
+    const log_context traced{{}, x_->trace.traceparent()};
     spdlog::warn("a stream of the route {} was aborted: {}", declared_.options.name, reason);
     services_.queries.count_aborted_stream();
     stream_->abort();

@@ -137,7 +137,8 @@ tl::expected<nlohmann::json, problem> read_json_object(
 }
 
 tl::expected<nodes::feed_end, problem> feed_end_of(gateway& services, const std::string& feed) {
-  wait_for_records(services.access, nodes::feed_address(feed));
+  if (const auto written = wait_for_records(services.access, nodes::feed_address(feed)); !written)
+    return tl::unexpected{problem_of(written.error())};
   return nodes::read_feed_end(services.access.store(), feed).map_error([](const auto&) {
     return wrong(UNAVAILABLE, records_unavailable());
   });

@@ -32,8 +32,7 @@ read_result lookup_source::ask_entity(uint32_t number, read_client::shared_messa
 bool lookup_source::prepare_stream(const std::string& address) {
   if (!depend_on(address))
     return level_ == consistency::replica;
-  return wait_for_records(runtime_.access, address)
-         || runtime_.access.wait_until_readable(view_timeout_ms);
+  return wait_for_records(runtime_.access, address).has_value();
 }
 
 int64_t lookup_source::now_ms() const {

@@ -154,7 +154,7 @@ bool view_keeper::implementation::wait_for_record(const std::string& address,
 
 /// A scan of a store that lags behind the logs would miss changes for good.
 void view_keeper::implementation::wait_for_store() const {
-  while (!is_closed_ && !access_.wait_until_readable(max_wait_for_records_ms))
+  while (!is_closed_ && !access_.wait_until_readable(entity_wait_ms))
     std::this_thread::sleep_for(view_retry_pause);
 }
 

@@ -49,7 +49,8 @@ void describe_change(const nodes::history_entry& entry, LeagueChanges::Entry& ou
 query_result<ChangesGet> list_changes(const ChangesGet& asked, const league_query& query) {
   if (const auto why = check_key(field_names::season_key, asked.season()))
     return query.invalid("season", *why);
-  wait_for_all_records(query.access);
+  if (const auto written = wait_for_all_records(query.access); !written)
+    return tl::unexpected{written.error()};
   auto& reader = query.services.histories.history;
   const auto found = reader.read({.season = asked.season(),
                                   .desks_of = {asked.league()},

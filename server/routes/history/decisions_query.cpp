@@ -102,7 +102,9 @@ void describe_decision(const nodes::history_entry& entry, History::Entry& out) {
 query_result<HistoryGet> list_decisions(const HistoryGet& asked, const league_query& query) {
   if (const auto checked = check_positive_numbers(asked, query); !checked)
     return tl::unexpected{checked.error()};
-  wait_for_records(query.access, "fixture-manager/" + asked.league() + '/' + asked.season());
+  const auto address = "fixture-manager/" + asked.league() + '/' + asked.season();
+  if (const auto written = wait_for_records(query.access, address); !written)
+    return tl::unexpected{written.error()};
   const size_t limit = asked.has_limit() ? asked.limit() : max_history_entries;
   const auto page = query.services.histories.history.read(
     {.season = asked.season(),

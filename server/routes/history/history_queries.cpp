@@ -13,7 +13,8 @@ namespace {
 
 query_result<HistoryRequest> list_league_history(const HistoryRequest& asked,
                                                  const league_query& query) {
-  wait_for_all_records(query.access);
+  if (const auto written = wait_for_all_records(query.access); !written)
+    return tl::unexpected{written.error()};
   return nodes::read_joined_structure(query.current.views(), asked.pyramid())
     .and_then([&](const auto& found) {
       auto& reader = query.services.histories.history;

@@ -23,8 +23,9 @@ inline constexpr std::size_t max_waiting_minute_reads = 256;
 inline constexpr std::uint64_t min_preloaded_records = 1'000;
 
 /// The readers are not thread safe, so each pool has one thread.
-inline constexpr query_pool history_pool{"history", 1, max_waiting_jobs};
-inline constexpr query_pool minutes_pool{"minutes", 1, max_waiting_minute_reads};
+inline constexpr query_pool history_pool{"history", 1, max_waiting_jobs, std::chrono::minutes{1}};
+inline constexpr query_pool minutes_pool{"minutes", 1, max_waiting_minute_reads,
+                                         std::chrono::minutes{1}};
 
 class history_services {
 public:

@@ -57,7 +57,8 @@ query_result<MinutesGet> list_minutes(const MinutesGet& asked, const league_quer
   if (!wanted)
     return tl::unexpected{wanted.error()};
   const auto address = "fixture-manager/" + asked.league() + '/' + asked.season();
-  wait_for_records(query.access, address);
+  if (const auto written = wait_for_records(query.access, address); !written)
+    return tl::unexpected{written.error()};
   auto& reader = query.services.histories.minutes;
   const auto exists = nodes::has_season(reader.store(), address);
   if (exists && !*exists)

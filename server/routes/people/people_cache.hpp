@@ -18,7 +18,8 @@ namespace touchline::front {
 
 /// Requests about people that may wait. One more is refused with OVERLOADED.
 inline constexpr std::size_t max_waiting_people_reads = 16;
-inline constexpr query_pool people_pool{"people", 1, max_waiting_people_reads};
+inline constexpr query_pool people_pool{"people", 1, max_waiting_people_reads,
+                                        std::chrono::minutes{3}};
 
 /// One more replaces the one that was used longest ago.
 inline constexpr std::size_t max_cached_directories = 4;

@@ -168,7 +168,12 @@ void write_gate::check(const std::string& pyramid, const change& wanted) {
   } else {
     check_next(pyramid);
   }
-  if (!why || is_repeated(x))
+  if (!why)
+    return wanted.then();
+  const auto repeated = is_repeated(x);
+  if (!repeated)
+    return x.refuse(problem_of(repeated.error()));
+  if (*repeated)
     return wanted.then();
   if (why->code == FORBIDDEN)
     ++over_quota_;
@@ -177,14 +182,15 @@ void write_gate::check(const std::string& pyramid, const change& wanted) {
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 /// A command that used the last of a quota gets its original answer when it is sent again.
-bool write_gate::is_repeated(const exchange& x) const {
+tl::expected<bool, refusal> write_gate::is_repeated(const exchange& x) const {
   if (!x.message || x.request.header("idempotency-key").empty())
     return false;
   const auto id = command_id(x.request);
   const auto address = catalogue_data::first_address_of(*x.where.found->info, *x.message);
   if (!id || !address)
     return false;
-  wait_for_records(runtime_.access, *address);
+  if (const auto written = wait_for_records(runtime_.access, *address); !written)
+    return tl::unexpected{written.error()};
   const auto& store = runtime_.access.store();
   const auto position = store.find_command(*address, *id).value_or(std::nullopt);
   const auto bytes

@@ -62,7 +62,7 @@ private:
   void check_next(const std::string& pyramid);
   void check(const std::string& pyramid, const change& wanted);
   std::optional<refusal> check_storage(const std::string& pyramid, const LeagueQuotas& quotas);
-  bool is_repeated(const exchange& x) const;
+  tl::expected<bool, refusal> is_repeated(const exchange& x) const;
 
   gateway& runtime_;
   hosting_records& records_;

@@ -108,7 +108,8 @@ tl::expected<std::vector<calendar_part>, problem> other_competitions(gateway& ru
       continue;
     const auto address
       = std::string{"fixture-manager/"}.append(key).append("/").append(own.season());
-    wait_for_records(runtime.access, address);
+    if (const auto written = wait_for_records(runtime.access, address); !written)
+      return tl::unexpected{problem_of(written.error())};
     const auto stamp_ms = last_change_ms(runtime.access.store(), address);
     if (!stamp_ms)
       return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};

@@ -96,7 +96,7 @@ query_result<RearrangeRequest> serve_rearrangement(const RearrangeRequest& asked
 
 void add_schedule_queries(application& app) {
   // Its thread runs at a low priority, so no other query may use it.
-  constexpr query_pool planner{"planning", 1, max_waiting_jobs};
+  constexpr query_pool planner{"planning", 1, max_waiting_jobs, std::chrono::minutes{5}};
   add_league_query<Wishes>(app, draft_fixture_list, planner);
   add_whole_league_query<DraftRequest>(app, serve_schedule_draft, planner);
   add_whole_league_query<RearrangeRequest>(app, serve_rearrangement, planner);

@@ -108,7 +108,8 @@ tl::expected<std::vector<calendar_part>, problem> read_unfiltered_parts(league_s
   if (list.teams().empty())
     return {};
   const auto address = "fixture-manager/" + list.league() + '/' + list.season();
-  wait_for_records(services.base.access, address);
+  if (const auto written = wait_for_records(services.base.access, address); !written)
+    return tl::unexpected{problem_of(written.error())};
   const auto stamp_ms = last_change_ms(services.base.access.store(), address);
   if (!stamp_ms)
     return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};

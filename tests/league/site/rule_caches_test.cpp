@@ -7,8 +7,7 @@
 #include "nodes/front/dispatch/gateway.hpp"
 #include "server/routes/access/publications.hpp"
 #include "server/views/rules_view.hpp"
-#include "storage/streams/memory_store.hpp"
-#include "tests/support/front/forwarding_access.hpp"
+#include "tests/support/front/lagging_access.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 #include <atomic>
@@ -60,25 +59,6 @@ void let_lease_end() {
   std::this_thread::sleep_for(std::chrono::milliseconds{rules_lease_ms + 1});
 }
 
-/// A node whose store can lack what its journal has acknowledged, as on a slow disk.
-struct lagging_access final : testing::forwarding_access {
-  using forwarding_access::forwarding_access;
-
-  const storage::store& store() const noexcept override {
-    return is_behind ? empty : forwarding_access::store();
-  }
-
-  bool wait_until_readable(int64_t timeout_ms) override {
-    if (catches_up)
-      is_behind = false;
-    return !is_behind && forwarding_access::wait_until_readable(timeout_ms);
-  }
-
-  std::atomic<bool> is_behind = false;
-  std::atomic<bool> catches_up = false;
-  const storage::memory_store empty{};
-};
-
 struct cached_league {
   cached_league() {
     control().is_failing = false;
@@ -128,7 +108,7 @@ struct cached_league {
 
   testing::temporary_folder folder;
   std::unique_ptr<nodes::embedded_access> node = start_node(folder.path());
-  lagging_access access{*node};
+  testing::lagging_access access{*node};
   front::gateway runtime{access, node->key().value(), {}, {}};
   front::lookup_cache cache{runtime, front::rule_cache_options()};
   front::hosting_records hosting{runtime, cache};

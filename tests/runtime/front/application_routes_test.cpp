@@ -18,6 +18,7 @@ using nlohmann::json;
 namespace {
 
 constexpr query_pool one_thread{"single", 1, 1};
+constexpr query_pool short_limit{"short-limit", 2, 1, std::chrono::milliseconds{500}};
 constexpr std::string_view end_of_chunks = "\r\n0\r\n\r\n";
 
 std::atomic<int> chunks_made = 0;
@@ -69,6 +70,22 @@ route_result echo(const route_request& request, query_context&) {
   return route_response{request.body};
 }
 
+void run_until_stopped(const query_context& query) {
+  eventually([&query] { return query.stop().stop_requested(); });
+}
+
+/// Exceeds its time limit: in the function, or with `chunks` in the second chunk.
+route_result endless(const route_request& request, query_context& query) {
+  if (!request.parameters.contains("chunks"))
+    run_until_stopped(query);
+  auto next = [made = 0](query_context& current) mutable -> chunk_result {
+    if (++made > 1)
+      run_until_stopped(current);
+    return stream_chunk{"a", made > 1};
+  };
+  return route_response{.stream = next};
+}
+
 struct served_routes {
   std::unique_ptr<http_client> open(const std::string& query) const {
     constexpr int small_buffer = 64 * 1'024;
@@ -101,6 +118,8 @@ void touchline::testing::add_depot_routes(application& app) {
              .allow = permission::reader,
              .content_type = "text/plain",
              .pool = one_thread});
+  app.route("GET /endless", endless,
+            {.name = "endless", .allow = permission::anyone, .pool = short_limit});
   app.route("POST /echo", echo,
             {.name = "echo",
              .content_type = "text/plain",
@@ -190,6 +209,15 @@ BOOST_AUTO_TEST_CASE(a_stream_that_fails_never_looks_complete) {
   const auto thrown = node.ask("GET", "/letters?count=0&end=throw");
   BOOST_TEST(thrown.status == 500);
   BOOST_TEST(thrown.body.find("sesame") == std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(the_function_and_each_chunk_have_a_time_limit) {
+  BOOST_TEST(node.ask("GET", "/endless").status == 504);
+  http_client client{node.port()};
+  BOOST_TEST_REQUIRE(client.follow("/endless?chunks=1", {}).status == 200);
+  BOOST_TEST(client.rest() == "1\r\na\r\n");
+  BOOST_TEST(metric("timed_out_queries_total") == 2);
+  BOOST_TEST(metric("aborted_streams_total") == 1);
 }
 
 BOOST_AUTO_TEST_CASE(a_stream_ends_when_its_client_leaves) {

@@ -20,6 +20,7 @@ namespace lockers = depot::lockers;
 namespace {
 
 constexpr query_pool probe_pool{"probes", 2, 1};
+constexpr query_pool hasty_pool{"hasty", 1, 1, std::chrono::milliseconds{100}};
 constexpr const char* anns_parcels = "/v1/lockers/ann/parcels";
 
 std::atomic<bool> holds_probes = false;
@@ -51,6 +52,21 @@ query_result<lockers::Probe> run_probe(const lockers::Probe& asked, query_contex
   return out;
 }
 
+std::atomic<bool> is_lingering = false;
+/// What `linger` found out after it was let go.
+std::atomic<bool> was_stopped = false;
+
+query_result<lockers::Linger> linger(const lockers::Linger&, query_context& query) {
+  is_lingering.wait(true);
+  lockers::GetLocker get;
+  get.set_account("ann");
+  const auto is_late = [](const auto& x) { return !x && x.error().code == DEADLINE_EXCEEDED; };
+  was_stopped = query.stop().stop_requested() && is_late(query.ask(get))
+                && is_late(query.views().read_rows("any", {}))
+                && is_late(query.views().count_rows("any", {}));
+  return {};
+}
+
 struct queried_depot {
   http_reply probe(const std::string& action) const {
     return node.ask("POST", "/v1/probes", {}, json{{"action", action}}.dump());
@@ -71,6 +87,7 @@ struct queried_depot {
 
 void touchline::testing::add_depot_queries(application& app) {
   app.query<lockers::CountParcels>(count_parcels).query<lockers::Probe>(run_probe, probe_pool);
+  app.query<lockers::Linger>(linger, hasty_pool);
 }
 
 BOOST_FIXTURE_TEST_CASE(a_query_has_permissions_and_an_etag_but_no_position, queried_depot) {
@@ -144,6 +161,40 @@ BOOST_AUTO_TEST_CASE(a_query_is_not_run_after_its_deadline_or_after_closing) {
   BOOST_TEST(outcome(usual) == UNAVAILABLE);
 }
 
+BOOST_FIXTURE_TEST_CASE(a_query_is_answered_at_its_time_limit_and_asked_to_stop, queried_depot) {
+  is_lingering = true;
+  const auto late = node.ask("GET", "/v1/lingering");
+  BOOST_TEST(late.status == 504);
+  BOOST_TEST(late.body.find("time limit of 0.1 s") != std::string::npos, late.body);
+  const auto metrics = node.ask("GET", "/metrics").body;
+  BOOST_TEST(metric_in(metrics, "touchline_front_timed_out_queries_total") == 1);
+  BOOST_TEST(metric_in(metrics, R"(touchline_front_running_queries{queue="queries-hasty"})") == 1);
+  is_lingering = false;
+  is_lingering.notify_all();
+  BOOST_TEST(eventually([] { return was_stopped.load(); }));
+  BOOST_TEST(eventually([this] { return node.ask("GET", "/v1/lingering").status == 200; }));
+}
+
+BOOST_AUTO_TEST_CASE(a_call_behind_a_stuck_thread_is_refused_once_and_never_run) {
+  installed_depot();
+  std::promise<void> release;
+  std::promise<ErrorCode> refused;
+  std::atomic<bool> has_run = false;
+  front::query_pools pools{0};
+  pools.worker_of(hasty_pool.name).post([&release] { release.get_future().wait(); });
+  const auto run = [&has_run]() -> front::timed_call::delivery {
+    has_run = true;
+    return [] {};
+  };
+  // A second refusal would throw.
+  pools.post_timed(hasty_pool,
+                   {"waiting", run, [&](auto& why) { refused.set_value(why.code); }, {}});
+  BOOST_TEST(refused.get_future().get() == OVERLOADED);
+  release.set_value();
+  pools.close();
+  BOOST_TEST(!has_run);
+}
+
 BOOST_FIXTURE_TEST_CASE(a_programs_query_needs_the_same_permission, queried_depot) {
   front::gateway_hooks hooks;
   front::gateway services{node.league(), node.league().key().value(), {}, {}};
@@ -187,6 +238,7 @@ BOOST_AUTO_TEST_CASE(mistakes_in_the_registration_of_queries_are_named) {
   expect(counting().query<lockers::Echo>([](const auto& x, auto&) { return x; }),
          "board.echo is registered as a query");
   expect(counting({"idle", 0}), "needs 1 to 256 `threads`");
+  expect(counting({"hasty", 1, 1, {}}), "needs a `timeout` above zero");
   expect(counting({"My Pool"}), "The name of a query pool");
   expect(counting({"probes"}).query<lockers::Probe>(run_probe, probe_pool), "different limits");
 }
