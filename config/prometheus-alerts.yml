@@ -16,6 +16,14 @@ groups:
         annotations:
           summary: "Partition {{ $labels.partition }} has no leader."
           description: "A majority of its replicas are down or cannot reach each other. Run `touchline partitions`. See docs/operator/monitoring.md#partitionwithoutleader"
+      - alert: LinkBroken
+        # Only while the node at the other end reports metrics too.
+        expr: touchline_link_up == 0 and on (job, to) label_replace(touchline_link_up, "to", "$1", "from", "(.*)")
+        for: 30s
+        labels: {severity: ticket}
+        annotations:
+          summary: "The link between node {{ $labels.from }} and node {{ $labels.to }} is broken."
+          description: "Both nodes are running. Run `touchline nodes` to see whether another node relays their traffic. See docs/operator/monitoring.md#linkbroken"
       - alert: NodeApart
         expr: touchline_node_apart > 0
         for: 1m

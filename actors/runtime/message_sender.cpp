@@ -40,8 +40,10 @@ void message_sender::post(sent_message& message) {
   // One that nobody leads is sent when that changes, and so is one whose partition ended.
   message.send_again_ms = message.deadline_ms();
   due_at(message.send_again_ms);
-  if (message.sent_to)
-    post_(message.sent_to, to_caf_message(message.head, message.number, *message.body));
+  if (!message.sent_to)
+    return;
+  message.is_in_doubt |= std::exchange(message.is_out, true);
+  post_(message.sent_to, to_caf_message(message.head, message.number, *message.body));
 }
 
 void message_sender::due_at(int64_t time_ms) noexcept {
@@ -54,10 +56,12 @@ std::optional<sent_message> message_sender::take(const answer& x) {
     return std::nullopt;
   auto& message = at->second;
   auto again_ms = time_.steady_ms() + retry_ms_;
-  if (may_try_again(x.code, message) && again_ms < message.deadline_ms()) {
-    message.send_again_ms = again_ms;
+  message.is_out = false;
+  message.is_in_doubt |= x.code == UNAVAILABLE;
+  if (may_try_again(x.code, message) && (again_ms < message.deadline_ms() || message.is_in_doubt)) {
+    message.send_again_ms = std::min(again_ms, message.deadline_ms());
     message.refusal = x.text;
-    due_at(again_ms);
+    due_at(message.send_again_ms);
     return std::nullopt;
   }
   return std::move(pending_.extract(at).mapped());

@@ -251,7 +251,8 @@ public:
     connector_
       = std::make_unique<cluster::connector>(*system_, environment_, peers_, hello, options);
     client_ = system_->spawn<cluster::client_actor>(
-      routes_, peers_, leaders_, [this](const std::vector<cluster::node_address>& nodes) {
+      routes_, peers_, leaders_, environment_,
+      [this](const std::vector<cluster::node_address>& nodes) {
         // One that is alone has no address for others.
         for (auto& node : nodes)
           if (!node.host.empty())

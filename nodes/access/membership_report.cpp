@@ -1,6 +1,7 @@
 #include "nodes/access/membership_report.hpp"
 
 #include "nodes/cluster/membership/cluster_map.hpp"
+#include "nodes/cluster/peers/link_map.hpp"
 #include "nodes/configuration/host_port.hpp"
 
 #include <algorithm>
@@ -28,7 +29,29 @@ std::vector<cluster::NodeStatus> connected_statuses(cluster_access& access) {
   return out;
 }
 
+/// A node that has just started may still be connecting.
+bool lacks_link(const cluster::NodeStatus& from, const cluster::NodeStatus& to) {
+  return &from != &to && std::cmp_greater(from.uptime_ms(), cluster::broken_link_ms)
+         && std::ranges::count(from.connected(), to.node().id()) == 0;
+}
+
 } // namespace
+
+std::vector<cluster::NodeStatus> with_cut_off_nodes(cluster_access& access,
+                                                    std::vector<cluster::NodeStatus> found) {
+  const auto id_of = [](const cluster::NodeStatus& x) { return x.node().id(); };
+  const auto is_found = [&](uint32_t id) { return std::ranges::count(found, id, id_of) > 0; };
+  if (!std::ranges::all_of(access.connected(), is_found))
+    for (auto& x : connected_statuses(access))
+      if (!is_found(id_of(x)))
+        found.push_back(std::move(x));
+  std::ranges::sort(found, {}, id_of);
+  for (auto& one : found)
+    for (const auto& other : found)
+      if (lacks_link(one, other) && lacks_link(other, one))
+        *one.add_trouble() = cluster::broken_link(id_of(one), id_of(other), 0);
+  return found;
+}
 
 std::vector<cluster::NodeStatus> read_statuses(cluster_access& access) {
   cluster::Request question;
@@ -147,6 +170,7 @@ json to_json(const cluster::NodeStatus& x) {
            {"memory_bytes", x.memory_bytes()},
            {"disk_bytes", x.disk_bytes()},
            {"connected", std::vector<uint32_t>(x.connected().begin(), x.connected().end())},
+           {"relayed", std::vector<uint32_t>(x.relayed().begin(), x.relayed().end())},
            {"replicas", json::array()}};
   if (!x.key_id().empty())
     out["key_id"] = x.key_id();

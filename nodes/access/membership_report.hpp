@@ -17,6 +17,12 @@ namespace touchline::nodes {
 /// The nodes as they see themselves, by id; those that are not connected do not answer.
 std::vector<cluster::NodeStatus> read_statuses(cluster_access& access);
 
+/// Adds the nodes that answer this program but did not answer the node that it asked, and reports
+/// the links that these nodes lack. The nodes themselves cannot tell such a link from a stopped
+/// peer.
+std::vector<cluster::NodeStatus> with_cut_off_nodes(cluster_access& access,
+                                                    std::vector<cluster::NodeStatus> found);
+
 /// The map of the cluster, as a node that is connected has it.
 tl::expected<cluster::ClusterMap, refusal> read_map(cluster_access& access);
 

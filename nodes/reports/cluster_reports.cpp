@@ -112,7 +112,8 @@ void add_node_details(text_table& table, const std::vector<cluster::NodeStatus>&
 
 } // namespace
 
-report nodes_report(nodes::cluster_access& access, const std::vector<cluster::NodeStatus>& found) {
+report nodes_report(nodes::cluster_access& access, const std::vector<cluster::NodeStatus>& asked) {
+  const auto found = nodes::with_cut_off_nodes(access, asked);
   const auto map = nodes::read_map(access).value_or(cluster::ClusterMap{});
   report out{nodes::nodes_json(found, map), nodes_table(found, map)};
   out.csv = to_csv(*out.table);

@@ -7,7 +7,7 @@
 namespace touchline::reports {
 
 /// `found` is what `read_statuses` returned. The nodes that are missing from it are listed too.
-report nodes_report(nodes::cluster_access& access, const std::vector<cluster::NodeStatus>& found);
+report nodes_report(nodes::cluster_access& access, const std::vector<cluster::NodeStatus>& asked);
 
 /// Its table has all partitions, and its data those in `partitions`.
 report partitions_report(const nodes::cluster_access& access,

@@ -4,6 +4,7 @@
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/cluster/replicas/log_conflicts.hpp"
 #include "nodes/simulation/cluster_checks.hpp"
+#include "nodes/simulation/probe.hpp"
 
 #include <caf/send.hpp>
 
@@ -27,31 +28,6 @@ namespace {
 constexpr int64_t commit_known_us = second;
 
 constexpr int64_t recovery_us = 60 * second;
-
-/// A command that depends on no other.
-struct probe {
-  std::string id;
-  std::string address;
-  std::optional<int64_t> acknowledged_us = std::nullopt;
-  bool is_abandoned = false;
-};
-
-using probes = std::vector<std::shared_ptr<probe>>;
-
-// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
-void send_probe(simulated_cluster& cluster, const std::shared_ptr<probe>& x, const header& head,
-                const outgoing_message& command) {
-  if (x->acknowledged_us || x->is_abandoned)
-    return;
-  const auto node = static_cast<uint32_t>(cluster.chance().between(1, cluster.nodes()));
-  cluster.send(node, head, command.number, command.body, [&cluster, x](const answer& y) {
-    if (y.ok() && !x->acknowledged_us)
-      x->acknowledged_us = cluster.now_us();
-  });
-  cluster.after(200 * millisecond,
-                [&cluster, x, head, command] { send_probe(cluster, x, head, command); });
-}
-// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 bool is_applied(const storage::store& disk, const probe& x) {
   return disk.last_position(x.address).value_or(0) > 0;
@@ -205,20 +181,10 @@ private:
   /// Returns when all are acknowledged, or gives the rest up after `limit_us`.
   probes send_probes(int64_t count, int64_t limit_us) {
     probes out;
-    for (; count > 0; --count) {
-      header head;
-      head.id = head.correlation = "probe-" + std::to_string(++numbered_) + "-x";
-      const auto command = clients_.independent_command(head.id);
-      head.to = catalogue_data::addresses_of(*catalogue_data::find(command.number), *command.body)
-                  .front();
-      head.time_ms = 1'700'000'000'000 + cluster_.now_us() / millisecond;
-      out.push_back(std::make_shared<probe>(probe{head.id, head.to}));
-      send_probe(cluster_, out.back(), head, command);
-    }
-    const auto is_acknowledged = [](auto& x) { return x->acknowledged_us.has_value(); };
-    cluster_.run_until([&] { return std::ranges::all_of(out, is_acknowledged); }, limit_us);
-    for (auto& x : out)
-      x->is_abandoned = true;
+    for (; count > 0; --count)
+      send_probe(cluster_, out.emplace_back(make_probe(
+                             cluster_, clients_, "probe-" + std::to_string(++numbered_) + "-x")));
+    await_probes(cluster_, out, limit_us);
     return out;
   }
 

@@ -40,6 +40,8 @@ void node_guard::tick() {
   if (environment_->wants_renewal->exchange(false))
     node_.renew();
   auto now = environment_->time->steady_ms();
+  if (node_.links)
+    node_.links->tick(now);
   if (now - told_ms_ < news_interval_ms)
     return;
   told_ms_ = now;
@@ -52,6 +54,8 @@ void node_guard::tell(uint32_t node) const {
     return;
   cluster::News news;
   directory_.introduce(news);
+  if (node_.links)
+    node_.links->map().introduce(news);
   if (environment_->clock)
     environment_->clock->introduce(news);
   for (uint32_t i = 0; i < leaders_.size(); ++i)
@@ -69,6 +73,8 @@ void node_guard::hear(const cluster::news_input& x) {
     node_.stand_apart();
   if (environment_->clock)
     environment_->clock->hear(x.who.node, x.news, nodes_);
+  if (node_.links)
+    node_.links->map().hear(x.who.node, x.news, environment_->time->steady_ms());
   for (auto& leader : x.news.leader())
     learn_leader(leader.partition(), leader.term(), leader.node());
   // Whoever has just started wants to know who is there.

@@ -5,6 +5,7 @@
 
 #include "nodes/cluster/membership/directory_watch.hpp"
 #include "nodes/cluster/membership/node_messages.hpp"
+#include "nodes/simulation/simulated_links.hpp"
 
 #include <caf/event_based_actor.hpp>
 
@@ -25,6 +26,8 @@ struct guarded_node {
   std::function<void()> stand_apart;
   /// The others have everything: the node begins anew with an empty disk.
   std::function<void()> renew;
+  /// Null on a node that neither relays nor is relayed.
+  std::shared_ptr<simulated_links> links;
 };
 
 class node_guard : public caf::event_based_actor {

@@ -54,6 +54,7 @@ simulated_cluster::simulated_cluster(const cluster_options& options)
   around_.balanced = options.balanced;
   around_.guarded = options.guarded;
   around_.doubts_clocks = options.doubts_clocks;
+  around_.relays = options.relays;
   around_.compares_histories = options.guarded && options.compares_histories;
   around_.uses_archive = options.archive_from_us == 0;
   for (uint32_t i = 1; i <= options.nodes && !around_.uses_archive; ++i)
@@ -205,10 +206,15 @@ void simulated_cluster::notice_loss(uint32_t node, uint32_t lost) {
   });
 }
 
+void simulated_cluster::reset_connection(uint32_t one, uint32_t other) {
+  notice_loss(one, other);
+  notice_loss(other, one);
+}
+
 void simulated_cluster::disconnect(uint32_t one, uint32_t other, int64_t us) {
+  reset_connection(one, other);
   for (auto [from, to] : {std::pair{one, other}, std::pair{other, one}}) {
     network_.cut(from, to);
-    notice_loss(from, to);
     after(us, [this, from, to] { network_.cut(from, to, false); });
   }
 }

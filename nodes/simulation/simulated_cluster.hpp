@@ -42,6 +42,8 @@ struct cluster_options {
   /// Nodes doubt a clock that jumps, as real ones do. Needs `guarded`. Otherwise a jump is how time
   /// passes quickly.
   bool doubts_clocks = false;
+  /// Nodes relay around a broken link, which releases up to 0.4.0 do not. Needs `guarded`.
+  bool relays = true;
 };
 
 class simulated_cluster {
@@ -92,6 +94,9 @@ public:
   /// The connection between two nodes ends, and they notice, each in its time. Nothing passes
   /// between them for `us`.
   void disconnect(uint32_t one, uint32_t other, int64_t us);
+
+  /// Only tells the two that their connection has ended.
+  void reset_connection(uint32_t one, uint32_t other);
 
   dice& chance() noexcept { return chance_; }
   simulated_network& network() noexcept { return network_; }

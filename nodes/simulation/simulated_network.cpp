@@ -4,6 +4,16 @@ namespace touchline::simulated {
 
 void simulated_network::send(uint32_t from, uint32_t to, uint64_t content,
                              std::function<void()> deliver) {
+  const auto via = relay_of(from, to);
+  if (via == 0)
+    return send_directly(from, to, content, std::move(deliver));
+  send_directly(from, via, content, [this, via, to, content, what = std::move(deliver)] {
+    send_directly(via, to, content, what);
+  });
+}
+
+void simulated_network::send_directly(uint32_t from, uint32_t to, uint64_t content,
+                                      std::function<void()> deliver) {
   if (!up_[from] || is_cut(from, to) || chance_.chance(quality_.loss_permille))
     return;
   if (chance_.chance(quality_.repeat_permille))

@@ -6,6 +6,7 @@
 #include "nodes/simulation/timeline.hpp"
 #include "nodes/simulation/trace.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -56,6 +57,15 @@ public:
   }
   void mend_all() { cuts_.clear(); }
 
+  /// Messages between the two nodes go through `via` from now on, or directly if that is 0.
+  void set_relay(uint32_t one, uint32_t other, uint32_t via) {
+    relays_[std::minmax(one, other)] = via;
+  }
+  uint32_t relay_of(uint32_t one, uint32_t other) const {
+    auto at = relays_.find(std::minmax(one, other));
+    return at == relays_.end() ? 0 : at->second;
+  }
+
   void node_up(uint32_t node) { up_[node] = true; }
 
   /// Nothing reaches the node any more; of what it had sent, so many in a thousand are lost too.
@@ -66,6 +76,7 @@ public:
   uint64_t delivered() const noexcept { return delivered_; }
 
 private:
+  void send_directly(uint32_t from, uint32_t to, uint64_t content, std::function<void()> deliver);
   void carry(uint32_t from, uint32_t to, uint64_t content, std::function<void()> deliver);
 
   timeline& time_;
@@ -73,6 +84,7 @@ private:
   trace& seen_;
   link_quality quality_;
   std::map<std::pair<uint32_t, uint32_t>, bool> cuts_;
+  std::map<std::pair<uint32_t, uint32_t>, uint32_t> relays_;
   /// How often each node went down.
   std::vector<uint64_t> lives_;
   std::vector<uint32_t> lost_of_earlier_lives_;

@@ -101,7 +101,8 @@ struct simulated_node::network_of_node final : cluster::replica_network {
 
   bool connected(uint32_t node) const override {
     auto& network = *self.around_.network;
-    return network.is_up(node) && !network.is_cut(node, self.place_);
+    return network.is_up(node)
+           && (!network.is_cut(node, self.place_) || network.relay_of(node, self.place_) != 0);
   }
 
   simulated_node& self;
@@ -346,8 +347,27 @@ void simulated_node::make_guard(bool accepts_loss) {
           around_.renew(id_);
       });
   };
+  if (around_.relays && place_ == id_)
+    hands.links = std::make_shared<simulated_links>(
+      *around_.network, id_, environment->replication,
+      std::bind_front(&simulated_node::connection_changed, this));
   life_->guard = around_.system->spawn<node_guard>(
     environment, static_cast<uint32_t>(around_.nodes.size()) - 1, std::move(hands));
+}
+
+void simulated_node::connection_changed(uint32_t node, bool is_lost) {
+  if (!is_up())
+    return;
+  // A real node has a new actor for each connection, which changes its routes.
+  auto& routes = life_->runtime->routes();
+  for (uint32_t i = 0; i < around_.partitions; ++i)
+    if (routes.at(i) == life_->links[node]) {
+      routes.set_elsewhere(i, nullptr);
+      routes.set_elsewhere(i, life_->links[node]);
+    }
+  if (is_lost)
+    for (auto& [partition, replica] : life_->replicas->all())
+      caf::anon_send(replica, cluster::peer_lost{node});
 }
 
 void simulated_node::stand_apart() {

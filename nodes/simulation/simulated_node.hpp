@@ -50,6 +50,7 @@ struct surroundings {
   /// See cluster_options.
   bool compares_histories = true;
   bool doubts_clocks = false;
+  bool relays = true;
   /// Whether the upgrade to store format 7 is finished.
   bool uses_archive = true;
   /// Names the starts of nodes.
@@ -201,6 +202,7 @@ private:
   void make_replicas();
   void make_guard(bool accepts_loss);
   void stand_apart();
+  void connection_changed(uint32_t node, bool is_lost);
   bool listens_to(uint64_t start) const;
   void ask_members(uint32_t peer, uint32_t partition, const caf::actor& asker);
   void heard(const cluster::replica_news& news);

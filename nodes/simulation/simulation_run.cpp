@@ -2,6 +2,7 @@
 
 #include "nodes/simulation/cluster_checks.hpp"
 #include "nodes/simulation/image_rollback.hpp"
+#include "nodes/simulation/link_trial.hpp"
 #include "nodes/simulation/misfortune.hpp"
 
 #include <array>
@@ -39,6 +40,16 @@ void try_clocks(const scenario& tested, cluster_options options, run_outcome& ou
   options.runtime.archive.keep_ids_ms = day_ms;
   simulated_cluster cluster{options};
   try_wrong_clocks(cluster, tested.create(cluster)->independent_command("clock"), tested.clocks);
+  outcome.problems = cluster.problems();
+  outcome.trace ^= cluster.seen().value();
+}
+
+/// On a cluster of its own, because the time limit holds only while nothing else fails.
+void try_links(const scenario& tested, const cluster_options& options, run_outcome& outcome) {
+  simulated_cluster cluster{options};
+  const auto played = tested.create(cluster);
+  try_broken_links(cluster, *played);
+  mend_and_check(cluster, *played);
   outcome.problems = cluster.problems();
   outcome.trace ^= cluster.seen().value();
 }
@@ -122,6 +133,8 @@ run_outcome run_seed(const scenario& tested, uint64_t seed, uint32_t nodes,
                       hits.crashes(),
                       hits.losses(),
                       had_conflict};
+  if (outcome.problems.empty() && nodes >= 3)
+    try_links(tested, options, outcome);
   if (outcome.problems.empty())
     try_clocks(tested, options, outcome);
   return outcome;

@@ -58,6 +58,10 @@ constexpr auto guides = std::to_array<guide>({
    "Their commands are failing. Make sure that most nodes are running, connected and able to "
    "write.",
    "monitoring.md#partitionwithoutleader"},
+  {cluster::broken_link_trouble, "A link between two nodes is broken",
+   "Check the firewall, routes and name resolution between the two nodes. Until the link is "
+   "repaired, do not stop the node that relays their traffic.",
+   "monitoring.md#linkbroken"},
   {cluster::unreachable_problem, "Node {peer} is not responding",
    "Check that node's network and log, and restart it.", "monitoring.md#nodedown"},
   {cluster::stalled_trouble, "A node has stalled", "Check for a hung disk or overloaded CPUs.",

@@ -392,6 +392,7 @@ declare namespace Api {
             load_permille: number;
             memory_bytes: number;
             node: number;
+            relayed: number[];
             replicas: {
                 applied_index: number;
                 commit_index: number;

@@ -200,6 +200,14 @@ std::vector<delivery> outbox::take_overdue(int64_t now_ms) {
   return result;
 }
 
+void outbox::hasten(int64_t now_ms, int64_t within_ms) {
+  for (auto& [from, x] : senders_)
+    for (auto& [to, queue] : x.to) {
+      queue.redeliveries = 0;
+      queue.last_sent_ms = std::min(queue.last_sent_ms, now_ms + within_ms - redelivery_ms_);
+    }
+}
+
 void outbox::take_newly_overdue(pair_queue& queue, int64_t time_ms,
                                 std::vector<overdue_flow>& out) {
   queue.earliest_deadline_ms = 0;

@@ -839,6 +839,9 @@ void partition_actor::send_ready() {
 }
 
 void partition_actor::send_again() {
+  if (const auto version = environment_.routes->version();
+      std::exchange(routes_version_, version) != version)
+    outbox_.hasten(now_ms(), options_.tick_ms / 2);
   auto overdue = outbox_.take_overdue(now_ms());
   environment_.metrics->redeliveries->inc(static_cast<int64_t>(overdue.size()));
   dispatch(std::move(overdue));

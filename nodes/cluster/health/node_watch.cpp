@@ -32,6 +32,7 @@ std::vector<trouble_book::line> node_watch::look(const seen_cluster& x) {
   std::vector<Trouble> found;
   if (!x.conflicts.empty())
     found.push_back(make_trouble(conflict_trouble, x.self, x.conflicts));
+  found.insert(found.end(), x.broken_links.begin(), x.broken_links.end());
   find_leaderless(x, found);
   find_full_disk(x, found);
   find_lags(x, found);

@@ -15,6 +15,7 @@ namespace touchline::cluster {
 
 /// As `nodes`, the metric `troubles` and its alerts call them.
 inline constexpr std::string_view no_leader_trouble = "no-leader";
+inline constexpr std::string_view broken_link_trouble = "broken-link";
 inline constexpr std::string_view behind_trouble = "behind";
 inline constexpr std::string_view disk_trouble = "slow-disk";
 inline constexpr std::string_view certificate_trouble = "certificate";
@@ -34,11 +35,11 @@ inline constexpr std::string_view full_disk_trouble = "disk-full";
 inline constexpr std::string_view low_space_trouble = "disk-space-low";
 inline constexpr std::string_view lost_files_trouble = "data-files-lost";
 inline constexpr std::array trouble_kinds{
-  no_leader_trouble,   behind_trouble,        disk_trouble,    certificate_trouble,
-  clock_trouble,       stalled_trouble,       twin_trouble,    conflict_trouble,
-  clock_doubt_trouble, other_cluster_trouble, purge_trouble,   zone_trouble,
-  leader_zone_trouble, job_trouble,           handler_trouble, blocked_trouble,
-  full_disk_trouble,   low_space_trouble,     lost_files_trouble};
+  no_leader_trouble,   behind_trouble,        disk_trouble,       certificate_trouble,
+  clock_trouble,       stalled_trouble,       twin_trouble,       conflict_trouble,
+  clock_doubt_trouble, other_cluster_trouble, purge_trouble,      zone_trouble,
+  leader_zone_trouble, job_trouble,           handler_trouble,    blocked_trouble,
+  full_disk_trouble,   low_space_trouble,     lost_files_trouble, broken_link_trouble};
 
 /// What a node finds, in a sentence without its full stop. `node`: whom it is about.
 Trouble make_trouble(std::string_view kind, uint32_t node, std::string text);

@@ -51,6 +51,7 @@ caf::behavior node_actor::make_behavior() {
   read_map();
   tick();
   return {[this](const wire_hello& x) { return greet(x); },
+          [this](relay_input& x) { return relay(x); },
           [this](const peer_up& x) { peer_came(x); },
           [this](const peer_down& x) { peer_went(x); },
           [this](const news_input& x) { take_news(x); },
@@ -77,6 +78,7 @@ void node_actor::on_exit() {
     send_exit(peer.connection, caf::exit_reason::user_shutdown);
   }
   peers_.clear();
+  relay_calls_.cancel_all();
   for (auto* helper : {&desk_, &gateway_desk_, &reader_, &background_reader_}) {
     send_exit(*helper, caf::exit_reason::user_shutdown);
     *helper = nullptr;
@@ -103,6 +105,7 @@ void node_actor::tick() {
   keep_schema();
   answer_wishes();
   settle_rivalries();
+  watch_links();
   if (directory_.compare_content(map_.replicas()))
     stand_apart();
   directory_.look_around(map_, [this](uint32_t partition) { return leaders_[partition].node; });

@@ -12,6 +12,7 @@
 #include "nodes/cluster/membership/split_watch.hpp"
 #include "nodes/cluster/node_environment.hpp"
 #include "nodes/cluster/peers/known_peers.hpp"
+#include "nodes/cluster/peers/relay.hpp"
 #include "nodes/cluster/purge/purge_watch.hpp"
 
 #include <caf/event_based_actor.hpp>
@@ -54,6 +55,8 @@ private:
     int64_t ahead_ms = 0;
     uint32_t write_ms = 0;
     std::vector<uint32_t> leaderless = {};
+    /// The `relay_actor` of each node that it has called through this one.
+    std::map<uint32_t, caf::actor> relays = {};
   };
 
   struct leadership {
@@ -91,7 +94,7 @@ private:
   void note_rejection(const peer_identity& who);
   caf::result<wire_welcome> greet(const wire_hello& x);
   std::string host_of(uint32_t node) const;
-  wire_welcome welcome(const wire_hello& x, const std::string& wrong);
+  wire_welcome welcome(const wire_hello& x, const std::string& wrong, uint32_t via = 0);
   void peer_came(const peer_up& x);
   void let_in(const caf::actor& connection);
   void settle_rivalries();
@@ -104,6 +107,13 @@ private:
   void take_news(const news_input& x);
   News news_for(const known_peer& peer) const;
   void spread_news(bool everything);
+
+  // -- node_links.cpp -----------------------------------------------------------------------------
+
+  void watch_links();
+  void show_links();
+  std::string why_cut_off() const;
+  caf::result<wire_welcome> relay(relay_input& x);
 
   // -- node_routing.cpp ---------------------------------------------------------------------------
 
@@ -190,6 +200,10 @@ private:
   split_watch split_;
   purge_watch purge_;
   std::vector<known_peer> peers_;
+  link_map links_{environment_->self.id()};
+  relay_calls relay_calls_{this};
+  /// Since when this node has had no connection to the leader of each partition.
+  leader_watch routed_{environment_->partitions};
   std::vector<leadership> leaders_;
   std::map<uint32_t, replica_news> replica_states_;
   /// By partition. Entries are never erased, because pending requests refer to them.

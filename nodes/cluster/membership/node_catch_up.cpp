@@ -17,7 +17,9 @@ std::string node_actor::check_readiness() {
   for (const auto& [partition, state] : replica_states_)
     if (!state.failure.empty() && is_led_by_peer(partition))
       return "This node's replica of partition " + std::to_string(partition) + " has stopped.";
-  std::string why;
+  auto why = why_cut_off();
+  if (!why.empty())
+    return why;
   for (uint32_t i = 0; i < environment_->partitions && !has_caught_up_; ++i) {
     const auto is_placed_here
       = std::ranges::count(servers_of(map_, i), environment_->replicas_of->self) > 0;

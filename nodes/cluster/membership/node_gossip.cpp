@@ -29,7 +29,9 @@ void node_actor::take_news(const news_input& x) {
   handlers_.hear(x.news);
   peer->map_version = x.news.map_version();
   peer->in_cluster = peer->in_cluster || x.news.map_version() > 0;
-  peer->mark = x.news.life().mark();
+  // The peer may have missed the gossip that was sent during the handshake.
+  if (const auto mark = x.news.life().mark(); std::exchange(peer->mark, mark) != mark)
+    send(peer->connection, news_output{news_for(*peer).SerializeAsString()});
   environment_->peers->set_leaving(x.who.node, x.news.leaving());
   // What comes late makes a clock look slow, and never fast.
   peer->ahead_ms
@@ -39,6 +41,8 @@ void node_actor::take_news(const news_input& x) {
   if (!std::exchange(peer->is_known, true))
     admit_replicas_of(*peer);
   settle_rivalries();
+  if (environment_->peers->at(x.who.node) == from)
+    links_.hear(x.who.node, x.news, now_ms());
   if (x.news.has_map())
     take_map(x.news.map());
   for (auto& leader : x.news.leader())
@@ -64,6 +68,7 @@ News node_actor::news_for(const known_peer& peer) const {
   for (uint32_t i = 0; i < environment_->partitions; ++i)
     if (!is_led(i))
       news.add_leaderless(i);
+  links_.introduce(news);
   environment_->clock->introduce(news);
   news.set_write_ms(watch_.write_ms());
   if (peer.map_version < map_.version())

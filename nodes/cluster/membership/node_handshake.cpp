@@ -88,7 +88,7 @@ std::string node_actor::host_of(uint32_t node) const {
   return at == environment_->founder_addresses.end() ? std::string{} : at->host;
 }
 
-wire_welcome node_actor::welcome(const wire_hello& x, const std::string& wrong) {
+wire_welcome node_actor::welcome(const wire_hello& x, const std::string& wrong, uint32_t via) {
   wire_welcome out;
   out.version = own_wire_version();
   out.cluster = environment_->cluster;
@@ -97,7 +97,7 @@ wire_welcome node_actor::welcome(const wire_hello& x, const std::string& wrong) 
   out.partitions = map_.version() > 0 || x.node == 0 ? environment_->partitions : 0;
   out.birth = map_.birth();
   const auto [version, application] = parse_wire_version(x.version);
-  const peer_identity who{x.cluster, x.node, x.incarnation, version, x.partitions, x.birth};
+  const peer_identity who{x.cluster, x.node, x.incarnation, version, x.partitions, x.birth, via};
   out.refused = wrong.empty() ? wrong_application(application) : wrong;
   // Only a trusted node of this application can be a sign of a split cluster.
   if (out.refused.empty()) {
@@ -128,6 +128,7 @@ void node_actor::peer_came(const peer_up& x) {
                  return other.who.node == x.who.node;
                });
   peers_.push_back(peer);
+  relay_calls_.finish(x.who.node, x.connection);
   if (!peer.waits)
     let_in(x.connection);
   send(x.connection, news_output{news_for(peer).SerializeAsString()});
@@ -147,9 +148,15 @@ void node_actor::let_in(const caf::actor& connection) {
         send_exit(other.connection, caf::exit_reason::user_shutdown);
       return is_older;
     });
-    environment_->peers->set(who.node, connection);
+    // The other end has noticed the broken link first.
+    if (who.via != 0 && links_.is_direct(who.node))
+      spdlog::warn("lost the connection to {}: that node has given it up", who.name());
+    environment_->peers->set(who.node, connection, who.via != 0);
+    links_.connected(who.node, who.via);
+    leaders_changed_ = true;
     admit_replicas_of(*std::ranges::find(peers_, connection, &known_peer::connection));
-    spdlog::info("connected to {}", who.name());
+    spdlog::info("connected to {}{}", who.name(),
+                 who.via == 0 ? "" : " through node " + std::to_string(who.via));
   }
   for (uint32_t i = 0; i < environment_->partitions; ++i)
     route(i);
@@ -204,7 +211,14 @@ void node_actor::peer_went(const peer_down& x) {
   peers_.erase(at);
   if (x.who.node == 0 || waited)
     return;
+  // The link has returned, and the other end has changed over first.
+  if (const auto direct = std::ranges::find_if(
+        peers_, [&](auto& peer) { return peer.who.node == x.who.node && peer.who.via == 0; });
+      x.who.via != 0 && direct != peers_.end())
+    return let_in(caf::actor{direct->connection});
   spdlog::warn("lost the connection to {}: {}", x.who.name(), x.why);
+  links_.lost(x.who.node, now_ms());
+  leaders_changed_ = true;
   if (x.is_stalled)
     watch_.note_stalled(x.who.node);
   environment_->peers->set(x.who.node, nullptr);

@@ -44,6 +44,7 @@ void node_actor::watch() {
   if (std::exchange(yields_, yields) || yields)
     yield_leadership(yields || ends_);
   const auto show_findings = [this] {
+    show_links();
     for (auto kind : trouble_kinds)
       nodes::show_trouble(system(), kind, watch_.troubles().count(kind));
     nodes::show_gauge(system(), "clock-doubt-seconds",
@@ -64,6 +65,8 @@ void node_actor::watch() {
   watched_ms_ = now;
   seen.failing_jobs = environment_->jobs->failing();
   seen.handlers = handlers_.troubles(seen.self);
+  for (const auto link : links_.broken(now))
+    seen.broken_links.push_back(broken_link(seen.self, link.node, link.via));
   seen.space = measure_disk_space(environment_->watched_directory);
   if (seen.space)
     nodes::show_gauge(system(), "disk-free-bytes", "Free space on the data directory's disk.",

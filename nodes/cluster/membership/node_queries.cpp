@@ -145,6 +145,9 @@ caf::result<Reply> node_actor::serve_status() {
   for (auto& peer : peers_)
     if (peer.who.node != 0)
       status.add_connected(peer.who.node);
+  for (const auto node : status.connected())
+    if (links_.relay_of(node) != 0)
+      status.add_relayed(node);
   if (environment_->describe)
     environment_->describe(status);
   for (auto& [partition, state] : replica_states_)

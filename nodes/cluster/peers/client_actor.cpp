@@ -3,6 +3,7 @@
 #include "actors/runtime/local_messages.hpp"
 #include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
+#include "nodes/cluster/peers/wire_version.hpp"
 #include "nodes/security/certificate_proof.hpp"
 
 #include <spdlog/spdlog.h>
@@ -23,13 +24,15 @@ constexpr std::chrono::milliseconds renewal{session_ms / 4};
 
 client_actor::client_actor(caf::actor_config& config, actors::router& routes,
                            std::shared_ptr<peer_table> peers, std::shared_ptr<leader_watch> led,
+                           std::shared_ptr<const peer_environment> connections,
                            std::function<void(const std::vector<node_address>&)> found)
   : event_based_actor{config},
     routes_{routes},
     peers_{std::move(peers)},
     found_{std::move(found)},
     leaders_(routes.partitions()),
-    led_{std::move(led)} {}
+    led_{std::move(led)},
+    connections_{std::move(connections)} {}
 
 caf::behavior client_actor::make_behavior() {
   return {[this](const peer_up& x) { came(x); },
@@ -81,39 +84,51 @@ void client_actor::on_exit() {
     send_exit(connection, caf::exit_reason::user_shutdown);
   connected_.clear();
   coming_.clear();
+  relay_calls_.cancel_all();
+  connections_ = nullptr;
   found_ = nullptr;
 }
 
 void client_actor::came(const peer_up& x) {
   auto node = x.who.node;
   auto is_coming = [&](auto& entry) { return entry.first == node; };
-  if (peers_->at(node) || std::ranges::any_of(coming_, is_coming)
+  // A direct connection replaces a relayed one.
+  const auto is_needed = x.who.via == 0 ? !links_.is_direct(node) : !peers_->at(node);
+  if (!is_needed || std::ranges::any_of(coming_, is_coming)
       || x.who.partitions != routes_.partitions()) {
     send_exit(x.connection, caf::exit_reason::user_shutdown);
     return;
   }
+  relay_calls_.finish(node, x.connection);
   if (credentials_.token.empty()) {
-    add(node, x.connection);
+    add(x);
     return;
   }
   coming_.emplace_back(node, x.connection);
   // One that is slow to say whom it takes this program for serves all the same.
   constexpr std::chrono::seconds patience{2};
-  run_delayed(patience, [this, node, connection = x.connection] {
-    if (std::erase(coming_, std::pair{node, connection}) > 0)
-      add(node, connection);
+  run_delayed(patience, [this, x] {
+    if (std::erase(coming_, std::pair{x.who.node, x.connection}) > 0)
+      add(x);
   });
-  ask_then(x.connection, introduction(), [this, node, connection = x.connection](const Reply& y) {
-    if (std::erase(coming_, std::pair{node, connection}) > 0)
-      add(node, connection);
+  ask_then(x.connection, introduction(), [this, x](const Reply& y) {
+    if (std::erase(coming_, std::pair{x.who.node, x.connection}) > 0)
+      add(x);
     if (y.code() == static_cast<uint32_t>(UNAUTHENTICATED))
       renew([](const Reply&) {});
   });
 }
 
-void client_actor::add(uint32_t node, const caf::actor& connection) {
-  connected_.emplace_back(node, connection);
-  peers_->set(node, connection);
+void client_actor::add(const peer_up& x) {
+  const auto node = x.who.node;
+  if (const auto replaced = peers_->at(node)) {
+    std::erase(connected_, std::pair{node, replaced});
+    send_exit(replaced, caf::exit_reason::user_shutdown);
+  }
+  connected_.emplace_back(node, x.connection);
+  peers_->set(node, x.connection, x.who.via != 0);
+  links_.connected(node, x.who.via);
+  note_leaders();
   route();
 }
 
@@ -123,6 +138,8 @@ void client_actor::went(const peer_down& x) {
   if (std::erase_if(connected_, is_it) == 0)
     return;
   peers_->set(x.who.node, nullptr);
+  links_.lost(x.who.node, actors::system_clock().steady_ms());
+  watch_links();
   led_for_.erase(x.who.node);
   note_leaders();
   for (auto& leader : leaders_)
@@ -136,10 +153,15 @@ void client_actor::learn(const news_input& x) {
   if (news.has_map() && news.map().version() > map_version_) {
     map_version_ = news.map().version();
     std::vector<node_address> nodes;
-    for (auto& node : news.map().node())
+    nodes_.clear();
+    for (auto& node : news.map().node()) {
       nodes.push_back({node.id(), node.host(), static_cast<uint16_t>(node.port())});
+      nodes_.push_back(node.id());
+    }
     found_(nodes);
   }
+  links_.hear(x.who.node, news, actors::system_clock().steady_ms());
+  watch_links();
   for (auto& leader : news.leader())
     if (leader.partition() < leaders_.size() && leader.term() >= leaders_[leader.partition()].term)
       leaders_[leader.partition()] = {leader.term(), leader.node()};
@@ -153,10 +175,29 @@ void client_actor::learn(const news_input& x) {
   route();
 }
 
+/// Runs again and again, but only while a node is not connected.
+void client_actor::watch_links() {
+  if (watches_links_ || std::ranges::all_of(nodes_, [this](auto x) { return !!peers_->at(x); }))
+    return;
+  watches_links_ = true;
+  run_delayed(std::chrono::milliseconds{relay_delay_ms}, [this] {
+    watches_links_ = false;
+    wire_hello hello;
+    hello.version = own_wire_version();
+    for (const auto route : links_.look(nodes_, actors::system_clock().steady_ms()))
+      if (std::ranges::none_of(coming_, [route](auto& x) { return x.first == route.node; }))
+        relay_calls_.call(connections_, hello, route, peers_->at(route.via));
+    watch_links();
+  });
+}
+
+/// A leader that this program cannot reach does not count, because only it can read the store.
 void client_actor::note_leaders() {
   auto now = actors::system_clock().steady_ms();
   for (uint32_t i = 0; i < routes_.partitions(); ++i)
-    led_->note(i, std::ranges::any_of(led_for_, [i](auto& x) { return x.second.contains(i); }),
+    led_->note(i,
+               peers_->at(leaders_[i].node)
+                 && std::ranges::any_of(led_for_, [i](auto& x) { return x.second.contains(i); }),
                now);
 }
 

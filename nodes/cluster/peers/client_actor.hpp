@@ -55,9 +55,10 @@ struct connected_nodes {
 class client_actor : public caf::event_based_actor {
 public:
   /// Keeps `routes`, `peers` and `led` right; `routes` outlives it. `found` is told where nodes
-  /// are.
+  /// are. Relayed connections are those of `connections`.
   client_actor(caf::actor_config& config, actors::router& routes, std::shared_ptr<peer_table> peers,
                std::shared_ptr<leader_watch> led,
+               std::shared_ptr<const peer_environment> connections,
                std::function<void(const std::vector<node_address>&)> found);
 
   caf::behavior make_behavior() override;
@@ -76,6 +77,7 @@ private:
   void learn(const news_input& x);
   void route();
   void note_leaders();
+  void watch_links();
   caf::actor way_to(uint32_t partition) const;
   caf::result<Reply> ask(const caf::actor& peer, const Request& question);
   caf::result<Reply> ask_gateways(const Request& question);
@@ -84,7 +86,7 @@ private:
 
   using reply_callback = std::function<void(Reply)>;
   void ask_then(const caf::actor& peer, const Request& question, const reply_callback& then);
-  void add(uint32_t node, const caf::actor& connection);
+  void add(const peer_up& x);
   caf::result<Reply> use(use_credentials& x);
   void renew(const reply_callback& then);
   void prove(const caf::actor& peer, const reply_callback& then);
@@ -107,6 +109,12 @@ private:
   /// By node: the partitions that have a leader as far as it sees.
   std::map<uint32_t, std::set<uint32_t>> led_for_;
   uint64_t map_version_ = 0;
+  /// Of that map.
+  std::vector<uint32_t> nodes_;
+  std::shared_ptr<const peer_environment> connections_;
+  link_map links_{0};
+  relay_calls relay_calls_{this};
+  bool watches_links_ = false;
   /// Selects the connected node that is asked first for a gateway.
   size_t gateway_turn_ = 0;
 };

@@ -54,8 +54,10 @@ public:
       if (silence <= milliseconds{options_.silence_ms})
         continue;
       // The context has an id only where this process has called. A program that calls does not
-      // know how often this cluster wants a sign of life, and nobody waits for it.
-      if (x.id || ends.is_node(all.instance.tbl().lookup_direct(handle))
+      // know how often this cluster wants a sign of life.
+      const auto process = all.instance.tbl().lookup_direct(handle);
+      if (x.id || ends.is_node(process)
+          || (silence > milliseconds{min_client_silence_ms} && ends.is_known(process))
           || silence > milliseconds{options_.handshake_ms})
         silent.push_back(handle);
     }

@@ -13,13 +13,17 @@
 
 namespace touchline::cluster {
 
+/// The least silence after which a node drops a client. A client whose messages are lost on their
+/// way still hears the node, and changes its route only when the node hangs up.
+inline constexpr int64_t min_client_silence_ms = 3'000;
+
 /// Times of a watch, in milliseconds.
 struct watch_options {
   /// How often this process shows every other end that it is there.
   int64_t heartbeat_ms = 80;
   /// An other end from which nothing comes for so long is gone.
   int64_t silence_ms = 1'000;
-  /// The same until the first word has come, and for a program that has called.
+  /// The same until the handshake is complete.
   int64_t handshake_ms = 10'000;
 };
 

@@ -199,6 +199,8 @@ void connector::hold(target& x) {
   constexpr int64_t idle_ms = 100;
   auto caller = own_caller();
   auto backoff = options_.backoff_min_ms;
+  int64_t hold_ms = 0;
+  int64_t held_until_ms = 0;
   for (;;) {
     {
       // One that is not wanted sleeps: it may be wanted again.
@@ -207,18 +209,26 @@ void connector::hold(target& x) {
       if (stopping_)
         break;
     }
-    if (x.where.node != 0 && peers_->at(x.where.node)) {
+    auto began = environment_->time->steady_ms();
+    const auto is_relayed = peers_->is_relayed(x.where.node);
+    if (x.where.node != 0 && peers_->at(x.where.node) && (!is_relayed || began < held_until_ms)) {
       pause(x, idle_ms);
       continue;
     }
-    auto began = environment_->time->steady_ms();
     auto connected = try_once(x, caller);
     {
       const std::scoped_lock guard{mutex_};
       x.failed = !connected;
     }
-    if (connected && environment_->time->steady_ms() - began > lived_ms)
+    const auto ended = environment_->time->steady_ms();
+    if (connected && ended - began > lived_ms)
       backoff = options_.backoff_min_ms;
+    if (connected) {
+      hold_ms = is_relayed && ended - began < unstable_link_ms
+                  ? std::clamp(2 * hold_ms, lived_ms, unstable_link_ms)
+                  : 0;
+      held_until_ms = ended + hold_ms;
+    }
     pause(x, backoff);
     backoff = std::min(2 * backoff, options_.backoff_max_ms);
   }

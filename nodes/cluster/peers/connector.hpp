@@ -19,6 +19,10 @@
 
 namespace touchline::cluster {
 
+/// While a relay works, a link that keeps failing within this time is tried again after a delay
+/// that doubles up to the same time, because each failure interrupts its traffic.
+inline constexpr int64_t unstable_link_ms = 30'000;
+
 /// Times of a connector, in milliseconds.
 struct connector_options {
   /// Patience with an address that does not answer at all.
@@ -45,8 +49,8 @@ tl::expected<caf::actor, std::string> reach(caf::actor_system& system, const nod
 /// safe.
 class connector {
 public:
-  /// Introduces itself with `hello`; the connections are those of `environment`. A node that is in
-  /// `peers` already is not called.
+  /// Introduces itself with `hello`; the connections are those of `environment`. A node to which
+  /// `peers` has a direct connection is not called.
   connector(caf::actor_system& system, std::shared_ptr<const peer_environment> environment,
             std::shared_ptr<const peer_table> peers, wire_hello hello,
             const connector_options& options);

@@ -23,6 +23,11 @@ bool far_ends::is_node(const caf::node_id& process) const {
     ends_, [&](auto& x) { return x.second.is_node && x.second.actor.node() == process; });
 }
 
+bool far_ends::is_known(const caf::node_id& process) const {
+  const std::scoped_lock guard{mutex_};
+  return std::ranges::any_of(ends_, [&](auto& x) { return x.second.actor.node() == process; });
+}
+
 void far_ends::set_stalled(bool stalled) {
   const std::lock_guard guard{mutex_};
   if (stalled)

@@ -79,7 +79,7 @@ peer_actor::peer_actor(caf::actor_config& config,
 
 peer_actor::peer_actor(caf::actor_config& config,
                        std::shared_ptr<const peer_environment> environment, wire_hello hello,
-                       caf::actor gateway, std::string host, uint32_t expected)
+                       caf::actor gateway, std::string host, uint32_t expected, uint32_t via)
   : event_based_actor{config},
     environment_{std::move(environment)},
     options_{environment_->options},
@@ -87,6 +87,9 @@ peer_actor::peer_actor(caf::actor_config& config,
     gateway_{std::move(gateway)},
     host_{std::move(host)},
     expected_{expected} {
+  who_.via = via;
+  if (via != 0)
+    to_relay_ = gateway_;
   environment_->running->fetch_add(1);
 }
 
@@ -129,6 +132,13 @@ caf::behavior peer_actor::make_behavior() {
           [this](const actors::acknowledgements& x) { acknowledge_out(x); },
           [this](const peer_request& x) { return ask(x); },
           [this](const news_output& x) { tell(x.bytes); },
+          [this](relay_output& x) {
+            return pass_call(remote_, caf::make_message(std::move(x.call)));
+          },
+          [this](wire_relay& x) {
+            return pass_call(is_from_other_end() ? environment_->owner : nullptr,
+                             caf::make_message(relay_input{std::move(x)}));
+          },
           [this](admit_replicas) { admits_replicas_ = true; },
           [this](flush_peer) {
             flush_queued_ = false;
@@ -155,6 +165,9 @@ caf::behavior peer_actor::make_behavior() {
 
 void peer_actor::on_exit() {
   end("this process closed the connection");
+  // It outlives the relayed connections that it carries, and would remember each.
+  if (to_relay_)
+    demonitor(std::exchange(to_relay_, nullptr));
   environment_->running->fetch_sub(1);
 }
 
@@ -165,14 +178,16 @@ void peer_actor::greet() {
     = hello_.birth != 0 && environment_->routes ? environment_->routes->partitions() : 0;
   // It may end before it answers, and CAF would not say so.
   monitor(gateway_);
-  request(gateway_, std::chrono::milliseconds{options_.handshake_ms}, hello_)
+  request(gateway_, std::chrono::milliseconds{options_.handshake_ms},
+          who_.via == 0 ? caf::make_message(hello_)
+                        : caf::make_message(relay_output{{expected_, hello_}}))
     .then([this](const wire_welcome& x) { welcomed(x); },
           [this](const caf::error& why) { end("it did not respond (" + to_string(why) + ")"); });
 }
 
 void peer_actor::welcomed(const wire_welcome& x) {
   const auto [version, application] = parse_wire_version(x.version);
-  who_ = {x.cluster, x.node, x.incarnation, version, x.partitions, x.birth};
+  who_ = {x.cluster, x.node, x.incarnation, version, x.partitions, x.birth, who_.via};
   // Also if it accepts this process: releases before 0.3.0 do not check the application.
   if (const auto wrong = nodes::check_application_name(application, who_.name() + " at " + host_)) {
     spdlog::warn("{}", *wrong);
@@ -198,7 +213,8 @@ void peer_actor::welcomed(const wire_welcome& x) {
     return;
   }
   hello_.connection = nullptr;
-  if (!x.connection || !uses_certificates(home_system())) {
+  // A relay has checked the certificates of both ends.
+  if (!x.connection || who_.via != 0 || !uses_certificates(home_system())) {
     enter(x.connection);
     return;
   }
@@ -210,6 +226,17 @@ void peer_actor::welcomed(const wire_welcome& x) {
       end(wrong);
     }
   });
+}
+
+/// One hop of the handshake of a relayed connection.
+caf::result<wire_welcome> peer_actor::pass_call(const caf::actor& to, caf::message call) {
+  if (!to)
+    return caf::make_error(caf::sec::cannot_connect_to_node);
+  auto promise = make_response_promise();
+  request(to, std::chrono::milliseconds{options_.handshake_ms}, std::move(call))
+    .then([promise](wire_welcome& x) mutable { promise.deliver(std::move(x)); },
+          [promise](caf::error& why) mutable { promise.deliver(std::move(why)); });
+  return promise;
 }
 
 void peer_actor::enter(const caf::actor& remote) {

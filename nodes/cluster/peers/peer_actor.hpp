@@ -84,9 +84,11 @@ public:
              peer_identity who, caf::actor remote);
 
   /// The end that calls: introduces itself with `hello` to `gateway`, which was found at `host`.
-  /// It ends unless the node `expected` answers, or that is 0.
+  /// It ends unless the node `expected` answers, or that is 0. With `via`, `gateway` is the
+  /// connection to that node, which relays.
   peer_actor(caf::actor_config& config, std::shared_ptr<const peer_environment> environment,
-             wire_hello hello, caf::actor gateway, std::string host, uint32_t expected = 0);
+             wire_hello hello, caf::actor gateway, std::string host, uint32_t expected = 0,
+             uint32_t via = 0);
 
   caf::behavior make_behavior() override;
   void on_exit() override;
@@ -109,6 +111,7 @@ private:
 
   void greet();
   void welcomed(const wire_welcome& x);
+  caf::result<wire_welcome> pass_call(const caf::actor& to, caf::message call);
   void enter(const caf::actor& remote);
   void begin(caf::actor remote);
   void end(const std::string& why, bool is_stalled = false);
@@ -160,6 +163,8 @@ private:
   revision_pair revisions_;
   wire_hello hello_;
   caf::actor gateway_;
+  /// The connection to the node that relays this one, at the end that called.
+  caf::actor to_relay_;
   std::string host_;
   uint32_t expected_ = 0;
   caf::actor remote_;

@@ -91,6 +91,7 @@ constexpr written_text usual_texts[] = {
   {"paused_by_restore", "Whether a restore paused the effect."},
   {"position", "The position of the entity's last record."},
   {"proof", "The value derived from the password."},
+  {"relayed", "The IDs of the connected nodes that this node reaches through a third node."},
   {"replicas", "The state of each replica."},
   {"restarts", "The number of restarts."},
   {"retry_in_ms", "Milliseconds until the next attempt."},

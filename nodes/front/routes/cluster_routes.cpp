@@ -54,6 +54,7 @@ json nodes_schema() {
                          {"memory_bytes", number()},
                          {"disk_bytes", number()},
                          {"connected", list_of(number())},
+                         {"relayed", list_of(number())},
                          {"unhealthy", text("Why the node is unhealthy.")},
                          {"troubles", troubles},
                          {"counters", map_of(number())},

@@ -28,12 +28,19 @@ std::optional<std::string> why_unready(const gateway& services, bool is_about_no
     return why;
   if (auto why = services.access.failure())
     return why->text;
-  if (is_about_node && node.replicas && node.replicas->readiness) {
-    if (auto why = node.replicas->readiness->why_unready(); !why.empty())
+  const auto readiness = node.replicas ? node.replicas->readiness : nullptr;
+  const auto leaderless = services.access.partition_without_leader();
+  if (is_about_node && readiness) {
+    if (auto why = readiness->why_unready(); !why.empty())
       return why;
-  } else if (auto partition = services.access.partition_without_leader()) {
-    return "Partition " + std::to_string(*partition) + " has no leader.";
+  } else if (leaderless) {
+    return "Partition " + std::to_string(*leaderless)
+           + " has no leader that this gateway can reach.";
   }
+  // Commands use the node's connections, which a firewall can block while the gateway's own work.
+  if (const auto partition
+      = readiness && !leaderless ? readiness->unrouted_partition() : std::nullopt)
+    return "This node has no link to the leader of partition " + std::to_string(*partition) + '.';
   if (node.is_held_back())
     return "This node has not found a leader since it started.";
   return std::nullopt;

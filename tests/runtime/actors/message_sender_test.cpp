@@ -124,6 +124,29 @@ BOOST_AUTO_TEST_CASE(a_full_disk_is_waited_for_only_on_request) {
   BOOST_TEST(!x.answered(x.send(true), DISK_FULL));
 }
 
+BOOST_AUTO_TEST_CASE(without_a_leader_a_message_times_out_whenever_the_last_refusal_comes) {
+  for (const int64_t refused_ms : {0, 479, 480, 499}) {
+    lonely_sender x;
+    const auto request = x.send();
+    x.after(refused_ms);
+    BOOST_TEST(!x.answered(request, UNAVAILABLE), refused_ms);
+    BOOST_TEST(x.after(500 - refused_ms).size() == 1, refused_ms);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(an_overload_is_the_answer_only_if_no_attempt_can_have_taken_effect) {
+  const auto ends_overloaded = [](auto first_attempt) {
+    lonely_sender x;
+    const auto request = x.send();
+    first_attempt(x, request);
+    x.after(490);
+    return x.answered(request, OVERLOADED);
+  };
+  BOOST_TEST(ends_overloaded([](lonely_sender& x, uint64_t id) { x.answered(id, OVERLOADED); }));
+  BOOST_TEST(!ends_overloaded([](lonely_sender& x, uint64_t id) { x.answered(id, UNAVAILABLE); }));
+  BOOST_TEST(!ends_overloaded([](lonely_sender& x, uint64_t) { x.lead(); }));
+}
+
 BOOST_AUTO_TEST_CASE(what_is_given_up_says_why) {
   lonely_sender x;
   auto request = x.send();

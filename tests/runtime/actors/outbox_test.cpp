@@ -43,6 +43,21 @@ BOOST_AUTO_TEST_CASE(messages_leave_in_order_and_name_the_one_before_them) {
   BOOST_TEST(box.take_ready().empty());
 }
 
+BOOST_AUTO_TEST_CASE(a_new_route_ends_the_back_off_but_spares_receivers_that_answer) {
+  outbox box{16, 1'000};
+  add(box, "a", "silent", 1);
+  box.take_ready();
+  for (const int64_t now_ms : {1'000, 3'000, 7'000})
+    BOOST_TEST(box.take_overdue(now_ms).size() == 1u);
+  add(box, "a", "answering", 2);
+  add(box, "a", "answering", 3);
+  box.take_ready();
+  box.hasten(7'100, 100);
+  box.acknowledge("a", "answering", 2 << 16, 7'150);
+  BOOST_TEST(positions(box.take_overdue(7'200)) == std::vector<uint64_t>{1},
+             boost::test_tools::per_element());
+}
+
 BOOST_AUTO_TEST_CASE(no_more_than_the_window_is_on_its_way_to_one_receiver) {
   outbox box{4, 1'000};
   for (uint64_t i = 1; i <= 10; ++i)

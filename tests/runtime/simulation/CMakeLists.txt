@@ -9,6 +9,7 @@ foreach(part three_nodes_1 three_nodes_2 three_nodes_3 five_nodes)
 endforeach()
 
 touchline_test(catch_up_test SOURCES catch_up_test.cpp LINKS touchline_installed_league)
+touchline_test(broken_link_simulation_test SOURCES broken_link_simulation_test.cpp LINKS touchline_installed_league)
 
 # The test kit, with an application of its own.
 touchline_test(kit_test SOURCES kit_test.cpp LINKS kit_messages touchline_testing)

@@ -61,8 +61,8 @@ BOOST_FIXTURE_TEST_CASE(a_majority_that_hangs_leaves_a_clear_error_and_nothing_i
   BOOST_TEST(eventually([&] { return cluster.has_said(1, "there is no quorum"); }), cluster.log(1));
 
   const auto refused = create_team_at_first_node(cluster);
-  // The code depends on whether the last retry is answered before the deadline.
-  BOOST_TEST((refused.code == UNAVAILABLE || refused.code == DEADLINE_EXCEEDED), refused.code);
+  BOOST_TEST(refused.code == DEADLINE_EXCEEDED);
+  BOOST_TEST(refused.text.find("retry it with the same id") != std::string::npos, refused.text);
   BOOST_TEST(refused.text.ends_with(lost_quorum), refused.text);
 
   const auto config = cluster.folder() / "short.conf";

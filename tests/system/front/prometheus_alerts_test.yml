@@ -200,6 +200,24 @@ tests:
               summary: "Partitions are stopped because some nodes lack acknowledged commands."
               description: "Run `touchline nodes` to see which entries are missing on which nodes. Then choose between `touchline recover` and --accept-loss. See docs/operator/monitoring.md#committedentriesconflict"
 
+  - name: a broken link is named, but not a link to a node that is down
+    interval: 15s
+    input_series:
+      - series: 'touchline_link_up{instance="one", from="1", to="2"}'
+        values: 0x4
+      - series: 'touchline_link_up{instance="one", from="1", to="3"}'
+        values: 0x4
+      - series: 'touchline_link_up{instance="three", from="3", to="3"}'
+        values: 1x4
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: LinkBroken
+        exp_alerts:
+          - exp_labels: {instance: one, from: "1", to: "3", severity: ticket}
+            exp_annotations:
+              summary: "The link between node 1 and node 3 is broken."
+              description: "Both nodes are running. Run `touchline nodes` to see whether another node relays their traffic. See docs/operator/monitoring.md#linkbroken"
+
   - name: a second cluster of the same name pages at once
     interval: 15s
     input_series:

@@ -2,6 +2,7 @@
 touchline_tests(linearizable_tests TESTS linearizable_request_test log_exporter_test
   LINKS touchline_real_cluster touchline_installed_league NEEDS touchline LABELS cluster)
 
+touchline_node_test(broken_link_test broken_link_test.mjs LABELS cluster)
 touchline_node_test(linearizability_test linearizability_test.mjs LABELS cluster)
 touchline_node_test(log_export_test log_export_test.mjs LABELS cluster)
 touchline_node_test(register_check_test register_check_test.mjs)

@@ -38,6 +38,8 @@ export class FaultyCluster extends RealCluster {
   /** Each has the `node` that was called, and the `sockets` to the caller and to that node. */
   #links = new Set();
   #isolated;
+  /** Each has the nodes `from` and `to` of one direction, and whether it `resets` connections. */
+  #broken = [];
 
   /**
    * @param {number} count
@@ -63,7 +65,7 @@ export class FaultyCluster extends RealCluster {
     // The gateway's own protections are relaxed, so that requests reach an isolated leader.
     writeFileSync(
       this.configuration,
-      `cluster {
+      this.edit(`cluster {
   name = "${this.name}"
   nodes = [
     ${nodes.join(',\n    ')}
@@ -89,7 +91,7 @@ front {
     open = 10ms
   }
 }
-`
+`)
     );
     for (const id of this.ids) this.startNode(id);
     for (const id of this.ids) await eventually(() => this.isReady(id), `node ${id} is ready`, 60000);
@@ -97,13 +99,15 @@ front {
 
   #relay(socket, node, port) {
     const link = { node, sockets: [socket, connect({ port, host: loopback, noDelay: true })], isCut: false };
+    link.drops = [false, false];
     this.#links.add(link);
     link.sockets.forEach((from, i) => {
       const to = link.sockets[1 - i];
-      from.on('data', bytes => to.destroyed || to.write(bytes));
+      from.on('data', bytes => link.drops[i] || to.destroyed || to.write(bytes));
       from.on('error', () => {});
       from.on('close', () => this.#update(link));
     });
+    this.#applyBreaks([link]);
     if (!this.#isolated) return;
     link.isCut = node === this.#isolated || connectionsOf(this.nodes.get(this.#isolated).pid)(socket);
     this.#update(link);
@@ -134,9 +138,38 @@ front {
     }
   }
 
+  /**
+   * Drops everything that one node and its gateway send to another node and its gateway.
+   * @param {number} from
+   * @param {number} to
+   * @param {boolean} resets Whether their connections close at once.
+   */
+  breakLink(from, to, resets = false) {
+    this.#broken.push({ from, to, resets });
+    this.#applyBreaks([...this.#links]);
+  }
+
+  #applyBreaks(links) {
+    for (const { from, to, resets } of this.#broken)
+      [
+        [from, to],
+        [to, from]
+      ].forEach(([caller, callee], direction) => {
+        const called = links.filter(x => x.node === callee);
+        const isCaller = called.length > 0 && connectionsOf(this.nodes.get(caller).pid);
+        for (const link of called.filter(x => isCaller(x.sockets[0]))) {
+          link.drops[direction] = true;
+          if (resets) link.sockets[0].destroy();
+        }
+      });
+  }
+
   heal() {
     this.#isolated = undefined;
+    this.#broken = [];
     for (const link of this.#links) {
+      // A stream that has lost bytes cannot continue.
+      if (link.drops.includes(true)) link.sockets[0].destroy();
       link.isCut = false;
       this.#update(link);
     }
@@ -156,11 +189,11 @@ front {
     return Number(lines.find(x => x.startsWith(series + ' '))?.split(' ')[1]);
   }
 
-  /** Waits until all nodes agree on the leader of a partition. */
-  leaderOf(partition) {
+  /** Waits until the nodes agree on the leader of a partition. */
+  leaderOf(partition, ids = this.ids) {
     const series = `touchline_replica_leader{partition="${partition}"}`;
     return eventually(async () => {
-      const named = await Promise.all(this.ids.map(id => this.metric(id, series)));
+      const named = await Promise.all(ids.map(id => this.metric(id, series)));
       return named.every(x => x === named[0]) && named[0];
     }, `partition ${partition} has a leader`);
   }

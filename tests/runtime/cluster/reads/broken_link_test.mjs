@@ -1,0 +1,87 @@
+// Three real nodes and a fourth that is only a gateway, while links between them are broken.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { eventually } from '../../../support/cluster/real_cluster.mjs';
+import { FaultyCluster } from './faulty_cluster.mjs';
+
+const gateway = 4;
+const cluster = new FaultyCluster({
+  name: 'links',
+  edit: text => text.replace(`id = ${gateway},`, `id = ${gateway},\n      roles = ["front"],`)
+});
+let leagues = 0;
+
+const linkMetric = (name, from, to) => cluster.metric(from, `touchline_link_${name}{from="${from}",to="${to}"}`);
+const nodes = async () => JSON.parse(await cluster.run('', 'nodes', '--format', 'json')).nodes;
+const brokenLinksOf = node => node.troubles.filter(x => x.kind === 'broken-link').map(x => x.text);
+
+async function request(id, path, body) {
+  const headers = { Authorization: `Bearer ${cluster.token}`, 'Content-Type': 'application/json' };
+  const method = body ? 'POST' : 'GET';
+  const reply = await fetch(cluster.base(id) + path, { method, headers, body: JSON.stringify(body) });
+  return { status: reply.status, text: await reply.text() };
+}
+
+/** Every gateway takes commands for several partitions, and finds them in a view. */
+function checkService() {
+  const check = async id => {
+    const key = `league-${++leagues}`;
+    const created = await request(id, `/v1/leagues/${key}/teams`, { team: 'ash', name: 'Ash' });
+    assert.ok(created.status < 300, `node ${id}: ${created.text}`);
+    const listed = await request(id, '/v1/leagues');
+    assert.ok(listed.text.includes(`"${key}"`), `node ${id}: ${listed.text}`);
+  };
+  return Promise.all(cluster.ids.flatMap(id => [id, id, id, id]).map(check));
+}
+
+async function repair() {
+  cluster.heal();
+  await eventually(async () => {
+    const all = await nodes();
+    const isDirect = x => x.connected.length === 3 && x.relayed.length === 0 && brokenLinksOf(x).length === 0;
+    return all.length === 4 && all.every(isDirect);
+  }, 'all links are direct');
+}
+
+before(async () => {
+  await cluster.start(4);
+  await cluster.untilFormed();
+  await cluster.account('op', 'operator', 'correct horse');
+  await cluster.actAs('op', 'correct horse');
+});
+after(() => cluster.stop());
+
+const faults = {
+  'drops packets from a leader to a follower': leader => [leader, (leader % 3) + 1, false],
+  'drops packets from a gateway to a leader': leader => [gateway, leader, false],
+  'resets connections between a leader and a follower': leader => [leader, (leader % 3) + 1, true]
+};
+
+for (const [name, faultOf] of Object.entries(faults))
+  test(`every gateway serves while a link ${name}`, async () => {
+    const [from, to, resets] = faultOf(await cluster.leaderOf(0, [1, 2, 3]));
+    cluster.breakLink(from, to, resets);
+    const [text] = await eventually(async () => {
+      const named = brokenLinksOf((await nodes()).find(x => x.node === from));
+      return named.length > 0 && named;
+    }, 'the link is named');
+    const relay = await linkMetric('relay', from, to);
+    const [low, high] = [from, to].sort();
+    assert.equal(text, `the link between node ${low} and node ${high} is broken, so node ${relay} relays their traffic`);
+    assert.equal(await linkMetric('up', from, to), 0);
+    await checkService();
+    await repair();
+  });
+
+test('a gateway that is cut off is not ready, and its links are named', async () => {
+  for (const id of [1, 2, 3]) cluster.breakLink(gateway, id, true);
+  await eventually(async () => !(await cluster.isReady(gateway)), 'the gateway is not ready');
+  assert.deepEqual(
+    brokenLinksOf((await nodes()).find(x => x.node === gateway)),
+    [1, 2, 3].map(id => `the link between node ${id} and node 4 is broken, and no node relays their traffic`)
+  );
+  assert.ok(await cluster.isReady(1));
+  await repair();
+  await eventually(() => cluster.isReady(gateway), 'the gateway is ready');
+  await checkService();
+});
