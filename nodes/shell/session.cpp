@@ -21,9 +21,6 @@
 #include <set>
 #include <thread>
 
-#include <pwd.h>
-#include <unistd.h>
-
 namespace touchline::shell {
 
 namespace {
@@ -35,15 +32,6 @@ constexpr std::chrono::milliseconds name_patience{400};
 constexpr std::chrono::seconds names_stay{5};
 /// Lists of names that are kept.
 constexpr size_t max_remembered = 64;
-
-/// How the audit calls the user and the machine: "ada@laptop".
-std::string user_and_host() {
-  char host[256] = "?";
-  ::gethostname(host, sizeof host - 1);
-  // NOLINTNEXTLINE(concurrency-mt-unsafe): one thread asks.
-  const auto* user = ::getpwuid(::getuid());
-  return (user ? std::string{user->pw_name} : std::to_string(::getuid())) + '@' + host;
-}
 
 /// What addresses begin with: "team/".
 std::vector<std::string> kinds() {
@@ -99,7 +87,7 @@ session::session(const nodes::common_options& common, const session_options& opt
   : config_{common.config},
     options_{options},
     access_{std::move(access)},
-    questions_{std::make_unique<nodes::cluster_questions>(*access_, user_and_host())},
+    questions_{std::make_unique<nodes::cluster_questions>(*access_, nodes::user_and_host())},
     client_{std::make_unique<actors::client>(access_->system(), access_->routes(),
                                              actors::system_clock(), access_->sending())} {
   client_->speak_for({{}, 0, "shell"});

@@ -155,8 +155,7 @@ bool simulated_node::start(bool accepts_loss) {
   life_->start = std::move(*start);
   ++lives_;
   if (around_.doubts_clocks)
-    life_->clock = std::make_unique<cluster::clock_watch>(clock_, *disk_,
-                                                          around_.runtime.clock_trust_delay_ms);
+    life_->clock = std::make_unique<cluster::clock_watch>(clock_, *disk_, around_.runtime);
   storage::writer_options options;
   options.own_thread = false;
   options.on_journaled

@@ -76,7 +76,8 @@ constexpr auto guides = std::to_array<guide>({
   {cluster::clock_doubt_trouble, "The clock may be wrong",
    "Check the machine's date and time. If they are wrong, correct them now, before the server "
    "trusts them and deletes data too early. If they are right, for example because the server was "
-   "switched off, you need not do anything.",
+   "switched off, deletion and expiry catch up after a day of running time. To end that wait, run "
+   "`touchline confirm-time`.",
    "clock.md"},
   {cluster::low_space_trouble, "The disk is nearly full",
    "Free some space or enlarge the disk. Old logs and backups are the usual cause.",

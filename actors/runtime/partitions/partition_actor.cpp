@@ -4,6 +4,7 @@
 #include "actors/runtime/entities/command_check.hpp"
 #include "actors/runtime/local_messages.hpp"
 #include "actors/runtime/partitions/storage_refusal.hpp"
+#include "actors/runtime/time/timer_flow.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/deletion.hpp"
@@ -20,8 +21,6 @@
 #include <algorithm>
 #include <iterator>
 #include <ranges>
-
-#include <xxhash.h>
 
 namespace touchline::actors {
 
@@ -350,6 +349,7 @@ void partition_actor::finish(entity_outcome& outcome) {
   entry.deferred = outcome.deferred;
   entry.late_answers = std::move(outcome.late_answers);
   entry.deadline_ms = outcome.deadline_ms;
+  entry.hold = outcome.hold;
   entry.effects = std::move(outcome.effects);
   entry.dropped_call = std::move(message.dropped_call);
   const auto is_dropped = outcome.kind == outcome_kind::dropped
@@ -406,6 +406,9 @@ void partition_actor::finish(entity_outcome& outcome) {
   std::vector<acknowledgement> entries;
   release(std::move(entry), entries);
   send_acknowledgements(std::move(entries));
+  // Its other timers may be overdue.
+  if (outcome.hold && outcome.hold->plausible_ms != 0)
+    tell_deadlines();
 }
 
 /// A leader that was replaced without knowing it would refuse a command, or find nothing to change,
@@ -493,7 +496,7 @@ void partition_actor::committed(const commit_notice& notice) {
   while (!failed_ && !in_flight_.empty() && may_be_released(in_flight_.front())) {
     auto entry = std::move(in_flight_.front());
     in_flight_.pop_front();
-    has_new_deadline = has_new_deadline || entry.deadline_ms.has_value();
+    has_new_deadline = has_new_deadline || entry.deadline_ms || entry.hold;
     release(std::move(entry), entries);
   }
   // Linearizable reads are waiting, and no command has supplied the next batch.
@@ -549,6 +552,10 @@ void partition_actor::open() {
     return;
   }
   open_ = true;
+  opened_steady_ms_ = now_ms();
+  // A clock that is behind may yet be set to the end of an outage.
+  const auto now = environment_.entities->time->read();
+  opened_ms_ = now.doubt.behind_ms == 0 ? now.now_ms : INT64_MAX;
   for (auto& x : std::exchange(early_, {})) {
     auto content = x.content;
     deliver_to_entity(content.get_as<header>(0), std::move(x));
@@ -613,6 +620,8 @@ void partition_actor::release(in_flight entry, std::vector<acknowledgement>& ent
     if (entry.deadline_ms)
       deadlines_.set(entry.address, *entry.deadline_ms);
   }
+  if (entry.hold)
+    deadlines_.hold(entry.address, entry.hold->plausible_ms, entry.hold->earliest_ms);
   if (!entry.settled_letter.empty())
     letters_.remove(entry.settled_letter);
   release_calls(entry);
@@ -715,11 +724,15 @@ void partition_actor::take_side_answer(side_answer& x) {
   release(std::move(found.mapped()), none);
 }
 
-/// Under the same id each time, until the entity has moved its deadline.
+/// Again and again, until the entity has moved its deadline.
 void partition_actor::tell_deadlines() {
   const auto now = environment_.entities->time->read();
+  deadlines_.release(now.earliest_ms());
+  // Records that release 0.3.0 must read cannot mark a timer as irreversible.
+  const auto reached_ms
+    = has_runtime_0_4(environment_.routes->revisions()) ? now.plausible_ms() : now.earliest_ms();
   while (!failed_ && has_room_for_own()) {
-    auto due = deadlines_.take_due(now.earliest_ms(), options_.redelivery_ms);
+    auto due = deadlines_.take_due(reached_ms, options_.redelivery_ms);
     if (!due)
       return;
     const auto& address = due->address;
@@ -728,13 +741,12 @@ void partition_actor::tell_deadlines() {
     body.set_deadline_ms(due->deadline_ms);
     header head;
     head.to = address;
-    head.id = "deadline/" + std::to_string(due->deadline_ms);
-    // The id also names the flow, and timers of many entities can be due at the same time.
-    if (const auto* kind = environment_.entities->kinds->find(kind_of(address));
-        kind && kind->has_timers)
-      head.id.append("/").append(std::to_string(XXH3_64bits(address.data(), address.size())));
+    const auto* kind = environment_.entities->kinds->find(kind_of(address));
+    head.id = kind && kind->has_timers ? timer_id(due->deadline_ms, address, now.now_ms)
+                                       : deadline_id(due->deadline_ms);
     head.correlation = head.id;
     head.time_ms = now.now_ms;
+    head.resumed_ms = std::min(opened_ms_, now.now_ms - (now_ms() - opened_steady_ms_));
     environment_.metrics->deadlines->inc();
     deliver_own(to_caf_message(std::move(head), number_of<DeadlinePassed>, body));
   }

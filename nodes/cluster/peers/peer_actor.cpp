@@ -552,6 +552,8 @@ void peer_actor::take_message(wire_message& x) {
   const auto call = take_call(body);
   x.head.call = x.head.from_outside() ? 0 : call;
   x.head.by = take_origin(body);
+  if (is_program && environment_->entity_time)
+    program_time::stamp(*environment_->entity_time, x.head);
   if (is_program && !rights_.is_node())
     x.head.by = origin_of_program(x.head.by, rights_.grant(), rights_.may_do_all());
   auto* routes = environment_->routes;
@@ -619,6 +621,9 @@ void peer_actor::take_request(wire_call& x) {
       respond(x.number, failed(wrong->code, wrong->text));
       return;
     }
+    if (body.begun_until_ms() != 0 && environment_->entity_time)
+      body.set_begun_until_ms(
+        program_time_.begun_until_ms(*environment_->entity_time, body.begun_until_ms()));
     if (body.has_gateway()) {
       body.mutable_gateway()->set_grant(rights_.grant().SerializeAsString());
       body.mutable_gateway()->set_is_operator(rights_.may_do_all());

@@ -16,6 +16,7 @@
 #include "nodes/cluster/peers/peer_messages.hpp"
 #include "nodes/cluster/peers/peer_outbox.hpp"
 #include "nodes/cluster/peers/program_rights.hpp"
+#include "nodes/cluster/peers/program_time.hpp"
 #include "nodes/cluster/peers/program_view.hpp"
 #include "nodes/cluster/replicas/replica_messages.hpp"
 #include "nodes/cluster/replicas/replicated_log.hpp"
@@ -56,6 +57,8 @@ struct peer_environment {
   actors::router* routes = nullptr;
   std::shared_ptr<replica_table> replicas;
   const actors::clock* time = nullptr;
+  /// The clock that dates the commands of programs; null if they keep their own time.
+  const actors::clock* entity_time = nullptr;
   peer_options options;
   /// Hears of peer_up, peer_down, news_input; answers serve_request; creates replicas.
   caf::actor owner;
@@ -193,6 +196,7 @@ private:
 
   /// Of the program at the other end; not used for a node.
   program_rights rights_;
+  program_time program_time_;
   program_view view_{options_.max_pending, 2 * options_.request_ms};
 };
 
