@@ -99,13 +99,16 @@ std::vector<sent_message> message_sender::give_up() {
 
 answer late_answer(const sent_message& message) {
   const auto& info = *catalogue_data::find(message.number);
-  auto text = info.name + " to " + message.head.to + " was not answered within "
+  const auto is_waiting = message.is_out && message.sent_to;
+  auto text = info.name + " to " + message.head.to
+              + (is_waiting ? " is still waiting for a reply after " : " was not answered within ")
               + std::to_string(message.patience_ms) + " ms";
   if (info.mode != message_mode::read)
     text += ". The command may or may not have taken effect; retry it with the same id";
   text += '.';
   if (!message.refusal.empty())
-    text += " The last error was: " + message.refusal;
+    text
+      += (is_waiting ? " An earlier attempt failed: " : " The last error was: ") + message.refusal;
   else if (!message.sent_to)
     text += " Its partition has no leader.";
   return {message.head.id, DEADLINE_EXCEEDED, std::move(text), {}, 0, false, message.head.request};

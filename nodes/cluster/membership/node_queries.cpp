@@ -6,6 +6,7 @@
 #include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/cluster/admin/store_reader.hpp"
 #include "nodes/cluster/reads/replica_reads.hpp"
+#include "nodes/security/key_fingerprint.hpp"
 
 #include <utility>
 
@@ -53,6 +54,7 @@ caf::result<Reply> node_actor::serve(const serve_request& x) {
     case Request::kMap: {
       Reply reply;
       *reply.mutable_map() = map_;
+      reply.set_key_fingerprint(nodes::key_fingerprint(map_.identity_key()));
       if (x.who.node == 0)
         reply.mutable_map()->clear_identity_key();
       return reply;

@@ -265,7 +265,10 @@ void client_actor::ask_then(const caf::actor& peer, const Request& question,
     then(failed(UNAVAILABLE, "Not connected to any node of the cluster."));
     return;
   }
-  request(peer, std::chrono::seconds{20}, peer_request{question})
+  // A query has its own time limit, and would be run again if this gave up first.
+  const std::chrono::milliseconds timeout{question.has_gateway() ? peer_options{}.request_ms
+                                                                 : 20'000};
+  request(peer, timeout, peer_request{question})
     .then([then](Reply& reply) { then(std::move(reply)); },
           [then](const caf::error&) {
             then(failed(UNAVAILABLE, "The node did not respond in time."));

@@ -188,6 +188,7 @@ private:
           continue;
         }
         x.message.refusal = lead.refusal;
+        x.message.is_out = lead.is_out;
         x.message.sent_to = lead.sent_to;
         finish(x.message, late_answer(x.message));
       }

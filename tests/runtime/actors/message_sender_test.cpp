@@ -147,11 +147,24 @@ BOOST_AUTO_TEST_CASE(an_overload_is_the_answer_only_if_no_attempt_can_have_taken
   BOOST_TEST(!ends_overloaded([](lonely_sender& x, uint64_t) { x.lead(); }));
 }
 
+BOOST_AUTO_TEST_CASE(a_slow_reply_is_not_blamed_on_an_earlier_error) {
+  lonely_sender x;
+  x.send();
+  x.answered(x.send(), UNAVAILABLE);
+  BOOST_TEST(x.after(100).empty());
+  const auto late = x.after(400);
+  BOOST_TEST_REQUIRE(late.size() == 2);
+  const std::string waiting = "team.get to team/en/ash is still waiting for a reply after 500 ms.";
+  BOOST_TEST(actors::late_answer(late[0]).text == waiting);
+  BOOST_TEST(actors::late_answer(late[1]).text == waiting + " An earlier attempt failed: Not now.");
+}
+
 BOOST_AUTO_TEST_CASE(what_is_given_up_says_why) {
   lonely_sender x;
   auto request = x.send();
   x.answered(request, UNAVAILABLE);
   BOOST_TEST(x.after(499).empty());
+  x.answered(request, UNAVAILABLE);
   auto late = x.after(1);
   BOOST_TEST_REQUIRE(late.size() == 1);
   BOOST_TEST(actors::late_answer(late[0]).text
