@@ -25,6 +25,9 @@ public:
   /// Of an entry, or of the last one that the snapshot holds; 0 if it is not known.
   uint64_t term_of(uint64_t index) const;
 
+  /// Of an entry that is in the log.
+  entry_type type_of(uint64_t index) const { return at(index).type; }
+
   void append(const std::vector<entry>& entries);
   /// Removes the entries from `index` on.
   void truncate(uint64_t index);

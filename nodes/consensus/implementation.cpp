@@ -348,6 +348,8 @@ void implementation::settle(effects& out) {
   stand_if_waiting(out);
   commit_index = std::max<uint64_t>(commit_index, library.commit_index);
   apply_committed_change(out);
+  if (failure.empty())
+    replicate(out);
   // During an installation the history still describes the log that is being replaced.
   if (!offer)
     history.commit(commit_index);
@@ -521,6 +523,8 @@ void implementation::step_vote_request_as_voter(message& incoming, effects& out)
 }
 
 void implementation::step_append_result(message& incoming, effects& out) {
+  if (auto* flow = leads_in(incoming.term) ? flow_to(incoming.from) : nullptr)
+    flow->note_answer(std::get<append_result>(incoming.body).rejected, now);
   const auto messages_before = out.messages.size();
   step_receive(incoming, out);
   const auto last_offer = offered.find(incoming.from);
@@ -634,7 +638,7 @@ void implementation::collect_message(const raft_message& outgoing, effects& out)
   shell.to = outgoing.server_id;
   switch (outgoing.type) {
     case RAFT_APPEND_ENTRIES:
-      return collect_entries_message(outgoing.append_entries, shell, out);
+      return collect_append(outgoing.server_id, outgoing.append_entries, out);
     case RAFT_APPEND_ENTRIES_RESULT: {
       auto& from = outgoing.append_entries_result;
       shell.term = from.term;
@@ -664,6 +668,9 @@ void implementation::collect_message(const raft_message& outgoing, effects& out)
       note_offer(outgoing.server_id);
       break;
     case RAFT_TIMEOUT_NOW: {
+      // The member takes over only if it has the whole log when this arrives.
+      if (auto* flow = flow_to(outgoing.server_id))
+        continue_sending(outgoing.server_id, *flow, true, out);
       auto& from = outgoing.timeout_now;
       shell.term = from.term;
       shell.version = from.version;
@@ -672,32 +679,7 @@ void implementation::collect_message(const raft_message& outgoing, effects& out)
     }
   }
   filter_answer(shell, answers_stale_term, library.current_term);
-  send(shell, out);
-}
-
-/// The library counts entries, not bytes, and cannot take a change that is not first: so what it
-/// sends as one message may become several.
-void implementation::collect_entries_message(const raft_append_entries& append, message& shell,
-                                             effects& out) {
-  shell.term = append.term;
-  shell.version = append.version;
-  append_entries body{append.prev_log_index, append.prev_log_term, append.leader_commit, {}};
-  auto last = append.prev_log_index + append.n_entries;
-  do {
-    if (body.prev_index < last) {
-      auto entries = log.read(body.prev_index + 1, last, options.max_message_bytes);
-      if (entries.empty())
-        return fail("Log entries could not be read back from disk.");
-      auto change = std::find_if(entries.begin() + 1, entries.end(),
-                                 [](auto& entry) { return entry.type == entry_type::change; });
-      entries.erase(change, entries.end());
-      body.entries = std::move(entries);
-    }
-    auto next = body.prev_index + body.entries.size();
-    shell.body = std::move(body);
-    send(shell, out);
-    body = {next, log.term_of(next), append.leader_commit, {}};
-  } while (body.prev_index < last);
+  send(shell, outgoing.type != RAFT_TIMEOUT_NOW, out);
 }
 
 void implementation::collect_install(const raft_update& update, effects& out) {
@@ -730,8 +712,8 @@ uint64_t implementation::offered_index(server_id id) const {
   return stands ? at->second : 0;
 }
 
-void implementation::send(const message& what, effects& out) {
-  out.messages.push_back({what.to, encode(what)});
+void implementation::send(const message& what, bool may_overtake, effects& out) {
+  out.messages.push_back({what.to, encode(what), may_overtake});
 }
 
 } // namespace touchline::consensus

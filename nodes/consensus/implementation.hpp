@@ -3,6 +3,7 @@
 
 #include "nodes/consensus/entry_log.hpp"
 #include "nodes/consensus/filters.hpp"
+#include "nodes/consensus/member_flow.hpp"
 #include "nodes/consensus/membership_history.hpp"
 #include "nodes/consensus/message.hpp"
 #include "nodes/consensus/pending_writes.hpp"
@@ -97,10 +98,25 @@ public:
   void collect_entries(const raft_update& update, effects& out, const std::vector<entry>* entries,
                        uint64_t first_index);
   void collect_message(const raft_message& outgoing, effects& out);
-  void collect_entries_message(const raft_append_entries& append, message& shell, effects& out);
   void collect_install(const raft_update& update, effects& out);
   void note_offer(server_id to);
-  void send(const message& what, effects& out);
+  void send(const message& what, bool may_overtake, effects& out);
+
+  // -- what a leader sends ------------------------------------------------------------------------
+
+  /// Null unless this replica leads and `to` is a member.
+  member_flow* flow_to(server_id to);
+  /// Whether the log has what a member needs whose own log ends at `index`.
+  bool can_continue_from(uint64_t index) const;
+  /// F14: the library wants to send entries or a heartbeat.
+  void collect_append(server_id to, const raft_append_entries& append, effects& out);
+  /// Sends each member the entries for which it has room, and the checks that are due.
+  void replicate(effects& out);
+  /// Sends entries if it is known where the member's log ends.
+  void continue_sending(server_id to, member_flow& flow, bool is_hurried, effects& out);
+  void send_entries(server_id to, member_flow& flow, bool is_hurried, effects& out);
+  void send_append(server_id to, uint64_t previous, std::vector<entry> entries, bool may_overtake,
+                   effects& out);
 
   // -- life ---------------------------------------------------------------------------------------
 
@@ -171,6 +187,11 @@ public:
   /// Of the leader of a term: the last snapshot offered to each member that has not caught up yet.
   std::map<server_id, uint64_t> offered;
   uint64_t offered_term = 0;
+  /// Of the leader of a term.
+  std::map<server_id, member_flow> flows;
+  uint64_t flows_term = 0;
+  /// The library's version of `append_entries`.
+  uint8_t append_version = 0;
   /// Of the message that is being received.
   bool answers_stale_term = false;
   server_id install_from = 0;

@@ -59,7 +59,8 @@ void register_cluster_types() {
 
 void peer_network::send(uint32_t partition, consensus::outgoing message) {
   if (auto peer = peers_->at(consensus::node_of(message.to)))
-    caf::anon_send(peer, consensus_output{partition, message.to, std::move(message.bytes)});
+    caf::anon_send(peer, consensus_output{partition, message.to, std::move(message.bytes),
+                                          message.may_overtake});
 }
 
 void peer_network::ask_content(uint32_t partition, consensus::server_id from, ContentQuery query) {

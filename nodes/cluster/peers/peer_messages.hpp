@@ -37,6 +37,8 @@ struct consensus_output {
   uint32_t partition = 0;
   uint64_t to = 0;
   std::string bytes;
+  /// See `consensus::outgoing`.
+  bool may_overtake = false;
 };
 
 /// To a connection: ask the other end. Answered with `Reply`, or with an error when the connection

@@ -1,7 +1,8 @@
 // What a connection has for its other end. As long as that keeps up, whatever piles up leaves
 // together. When it does not, what is long or may wait queues here and leaves in pieces, each of
 // them soon at the other end, and what is in a hurry, such as a leader's sign of life, overtakes
-// it. Knows no actor and no clock.
+// it. Log entries and snapshots have a queue of their own, which takes turns with the other one, so
+// that commands and requests do not wait for a replica to catch up. Knows no actor and no clock.
 #pragma once
 
 #include "nodes/cluster/peers/wire.hpp"
@@ -23,7 +24,7 @@ struct outbox_options {
   /// Messages, and bytes in them, that the other end has not confirmed.
   size_t window_messages = 64;
   size_t window_bytes = size_t{8} << 20;
-  /// Bytes in one message: 0.1 s at 10 Mbit/s.
+  /// Bytes in one message. A slow connection gets smaller ones.
   size_t piece_bytes = size_t{128} << 10;
   /// Bytes that wait for the window.
   size_t max_waiting_bytes = size_t{32} << 20;
@@ -44,11 +45,14 @@ public:
 
   /// Ends the batch that `place` has just returned. A batch groups its content by kind, so order is
   /// kept only within a kind and between batches.
-  void end_batch() { (queue_.empty() ? next_ : queue_.back()).is_ended = true; }
+  void end_batch() { (queue_.parcels.empty() ? next_ : queue_.parcels.back()).is_ended = true; }
 
-  /// The same for a message of consensus: a short one is in a hurry, unless another one of its
-  /// partition waits.
-  wire_batch& place_consensus(uint32_t partition, size_t bytes);
+  /// Like `place`, for a piece of a snapshot.
+  wire_batch& place_bulk(size_t bytes);
+
+  /// The same for a message of consensus. Those of a partition keep their order, except for one
+  /// that `may_overtake`. Short ones overtake other partitions.
+  wire_batch& place_consensus(uint32_t partition, size_t bytes, bool may_overtake = false);
 
   /// The same for what is in a hurry and replaces what was there.
   wire_batch& place_urgent(size_t bytes);
@@ -72,20 +76,32 @@ private:
     bool is_ended = false;
   };
 
-  wire_batch& queue(size_t bytes);
+  struct lane {
+    std::deque<parcel> parcels;
+    /// The first parcel while it is sent in pieces, and how much of it has left. The other end puts
+    /// together one at a time, so only one lane has this.
+    std::string cut;
+    size_t cut_at = 0;
+  };
+
+  size_t piece_bytes() const;
+  wire_batch& place_in(lane& to, size_t bytes);
+  wire_batch& queue(lane& to, size_t bytes);
+  bool needs_cut(const lane& x, bool in_pieces) const;
   std::optional<outgoing> next_queued(bool in_pieces, int64_t now_ms);
-  std::optional<outgoing> next_piece(int64_t now_ms);
+  std::optional<outgoing> next_of(lane& from, bool in_pieces, int64_t now_ms);
+  std::optional<outgoing> next_piece(lane& from, int64_t now_ms);
   void leave(const wire_batch& x);
 
   outbox_options options_;
   sending_window window_;
   /// Leaves as soon as it can.
   parcel next_;
-  std::deque<parcel> queue_;
+  lane queue_;
+  /// Log entries and snapshots.
+  lane bulk_;
+  bool is_turn_of_bulk_ = false;
   size_t queued_bytes_ = 0;
-  /// The first of the queue while it is sent in pieces, and how much of it has left.
-  std::string cut_;
-  size_t cut_at_ = 0;
   /// Messages of consensus in the queue, by partition.
   std::map<uint32_t, size_t> queued_consensus_;
 };

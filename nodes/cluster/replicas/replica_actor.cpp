@@ -188,6 +188,8 @@ void replica_actor::start_core(consensus::stored_state stored) {
   options.id = environment_->self;
   // See schedule.
   options.heartbeat_ms = std::max(options.heartbeat_ms / 2, 1U);
+  options.max_inflight_bytes
+    = std::min(options.max_inflight_bytes, options_.node_inflight_bytes / environment_->partitions);
   options.seed = environment_->seed * 2'654'435'761u + partition_ * 40'503u + 1;
   core_ = std::make_unique<consensus::core>(
     options,
@@ -1162,6 +1164,7 @@ void replica_actor::prefer_leader() {
   if (preferred == environment_->self || offered_entry() > 0
       || core_->term_of(core_->match_index(preferred)) != core_->term()
       || !environment_->network->connected(consensus::node_of(preferred))
+      || std::ranges::count(lag_.behind(), consensus::node_of(preferred)) > 0
       || core_->match_index(preferred) + options_.core.max_inflight_entries < core_->last_index()) {
     preferred_seen_ms_ = time;
     return;

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <optional>
 
 namespace touchline::cluster {
 
@@ -16,6 +17,8 @@ public:
 
   /// Whether there is room for a message that may wait.
   bool is_open(size_t bytes) const;
+  /// Whether so many bytes stay within the limit, or within so many times the limit.
+  bool fits(size_t bytes, size_t times = 1) const { return bytes_ + bytes <= times * limit_; }
   /// Whether there is room for one that is in a hurry: as much again as for others.
   bool is_open_for_urgent() const;
 
@@ -47,6 +50,34 @@ private:
   /// The last message that had left when the limit was lowered.
   uint64_t lowered_at_ = 0;
   bool has_queued_ = false;
+};
+
+/// When the receiving end confirms messages: rarely, but before the sender's window is full.
+class receipt_schedule {
+public:
+  /// No message stays unconfirmed for longer.
+  static constexpr int64_t delay_ms = 50;
+
+  /// A message has arrived. True if a receipt is due at once.
+  bool note(uint64_t number, size_t bytes);
+
+  /// The number to confirm; nothing if all are confirmed.
+  std::optional<uint64_t> take();
+
+  /// The same after `delay_ms`.
+  std::optional<uint64_t> take_overdue();
+
+private:
+  /// The sender's window may be small, so this many bytes get a receipt. The amount doubles with
+  /// each such receipt until the next delay is over.
+  static constexpr size_t first_due_bytes = size_t{16} << 10;
+  static constexpr size_t max_due_bytes = size_t{128} << 10;
+  static constexpr uint64_t due_messages = 8;
+
+  uint64_t received_ = 0;
+  uint64_t confirmed_ = 0;
+  size_t bytes_ = 0;
+  size_t due_bytes_ = first_due_bytes;
 };
 
 } // namespace touchline::cluster

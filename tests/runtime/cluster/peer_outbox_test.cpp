@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <deque>
 #include <string>
+#include <utility>
 #include <vector>
 
 using namespace touchline::cluster;
@@ -126,9 +127,11 @@ BOOST_AUTO_TEST_CASE(what_is_long_leaves_in_pieces_and_signs_of_life_overtake_it
   BOOST_TEST(sent.empty());
   add_consensus(outbox, 1, "a sign of life");
   add_consensus(outbox, 0, "behind its own entries");
+  outbox.place_consensus(0, 100, true).consensus.push_back({0, 1, "may overtake them"});
   sent = leaving(outbox, collector, true);
   BOOST_TEST_REQUIRE(sent.size() == 1u);
   BOOST_TEST(sent[0].consensus.at(0).bytes == "a sign of life");
+  BOOST_TEST(sent[0].consensus.at(1).bytes == "may overtake them");
   std::vector<std::string> rest;
   for (uint64_t confirmed = 1; outbox.waiting_bytes() > 0; ++confirmed) {
     BOOST_TEST_REQUIRE(confirmed < 100u);
@@ -140,6 +143,59 @@ BOOST_AUTO_TEST_CASE(what_is_long_leaves_in_pieces_and_signs_of_life_overtake_it
   BOOST_TEST_REQUIRE(rest.size() == 2u);
   BOOST_TEST((rest[0] == entries));
   BOOST_TEST(rest[1] == "behind its own entries");
+}
+
+BOOST_AUTO_TEST_CASE(a_request_does_not_wait_for_entries_and_snapshots) {
+  peer_outbox outbox{{}};
+  piece_collector collector;
+  const std::string bulk(3'000 * kibibyte, 'x');
+  add_consensus(outbox, 0, bulk);
+  outbox.place_bulk(bulk.size()).replies.push_back({1, bulk});
+  BOOST_TEST(leaving(outbox, collector, true).empty());
+  outbox.place(100).requests.push_back({2, "status"});
+  outbox.confirm(1, 0);
+  const auto sent = leaving(outbox, collector, true);
+  BOOST_TEST_REQUIRE(sent.size() == 1U);
+  BOOST_TEST(sent[0].requests.size() == 1U);
+}
+
+BOOST_AUTO_TEST_CASE(both_queues_arrive_whole_and_in_order_although_both_are_cut) {
+  peer_outbox outbox{{}};
+  piece_collector collector;
+  constexpr uint64_t count = 20;
+  for (uint64_t i = 0; i < count; ++i) {
+    const std::string bytes(i % 3 == 0 ? 200 * kibibyte : 5 * kibibyte, 'x');
+    outbox.place_consensus(0, bytes.size()).consensus.push_back({0, i, bytes});
+    outbox.place(bytes.size()).requests.push_back({i, bytes});
+  }
+  uint64_t entries = 0;
+  uint64_t requests = 0;
+  for (uint64_t confirmed = 0; outbox.waiting_bytes() > 0; ++confirmed) {
+    BOOST_TEST_REQUIRE(confirmed < 1'000U);
+    outbox.confirm(confirmed, 0);
+    for (const auto& batch : leaving(outbox, collector, true)) {
+      for (const auto& x : batch.consensus)
+        BOOST_TEST(x.to == entries++);
+      for (const auto& x : batch.requests)
+        BOOST_TEST(x.number == requests++);
+    }
+  }
+  BOOST_TEST(entries == count);
+  BOOST_TEST(requests == count);
+}
+
+BOOST_AUTO_TEST_CASE(a_new_connection_on_a_fast_network_never_waits_for_a_delayed_receipt) {
+  peer_outbox outbox{{}};
+  receipt_schedule receipts;
+  add_consensus(outbox, 0, std::string(3'000 * kibibyte, 'x'));
+  std::optional<uint64_t> receipt = 0;
+  while (receipt) {
+    outbox.confirm(*std::exchange(receipt, std::nullopt), 0);
+    while (const auto next = outbox.next(true, 0))
+      if (const auto& x = std::get<wire_piece>(*next); receipts.note(x.number, x.bytes.size()))
+        receipt = receipts.take();
+  }
+  BOOST_TEST(outbox.waiting_bytes() == 0U);
 }
 
 BOOST_AUTO_TEST_CASE(who_takes_no_pieces_gets_it_whole) {

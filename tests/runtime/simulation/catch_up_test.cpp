@@ -4,6 +4,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "messages/runtime/catalogue.hpp"
+#include "nodes/simulation/bandwidth_trial.hpp"
 #include "nodes/simulation/simulation_run.hpp"
 #include "server/simulation/league_workload.hpp"
 
@@ -130,6 +131,22 @@ void for_each_seed(Scenario scenario) {
     }
 }
 
+/// With as many partitions as a real cluster has.
+void check_slow_link(const bandwidth_plan& plan, uint64_t seed = 1) {
+  spdlog::set_level(spdlog::level::off);
+  auto options = bandwidth_trial_options(seed, 3);
+  options.partitions = 12;
+  simulated_cluster cluster{options};
+  const auto x = try_slow_link(cluster, league_workload{cluster, {}}, plan);
+  BOOST_TEST_MESSAGE(plan.bits_per_second / 1'000
+                     << " kbit/s, entries up to " << plan.max_entry_bytes << " bytes: sent "
+                     << x.sent_bytes << " of " << x.missing_bytes << " missing bytes in "
+                     << x.took_us / millisecond << " ms; slowest command "
+                     << x.slowest_command_us / millisecond << " ms");
+  for (const auto& problem : cluster.problems())
+    BOOST_ERROR(problem);
+}
+
 } // namespace
 
 BOOST_AUTO_TEST_CASE(a_copy_that_outlasts_the_install_timeout_is_followed_by_the_log_at_once) {
@@ -207,4 +224,28 @@ BOOST_AUTO_TEST_CASE(a_follower_that_missed_a_few_messages_needs_no_snapshot) {
     BOOST_TEST(x.copies() == 0U);
     x.check_recovered();
   });
+}
+
+BOOST_AUTO_TEST_CASE(a_returning_node_is_sent_what_it_missed_at_any_speed) {
+  for (const int64_t megabits : {100, 20, 5, 1})
+    check_slow_link({.bits_per_second = megabits * 1'000'000,
+                     .missed_bytes = megabits > 5 ? size_t{13'000'000} : size_t{3'000'000},
+                     .max_entry_bytes = 100'000});
+}
+
+BOOST_AUTO_TEST_CASE(entries_may_be_tiny_or_take_longer_than_every_timeout) {
+  check_slow_link({.missed_bytes = 500'000, .max_entry_bytes = 600});
+  check_slow_link({.missed_bytes = 3'000'000, .max_entry_bytes = 1'000'000});
+}
+
+BOOST_AUTO_TEST_CASE(a_slow_link_also_carries_many_commands) {
+  check_slow_link({.missed_bytes = 500'000, .command_interval_us = 20 * millisecond});
+}
+
+BOOST_AUTO_TEST_CASE(a_node_catches_up_although_messages_and_connections_are_lost) {
+  for (uint64_t seed = 1; seed <= seeds; ++seed) {
+    check_slow_link({.bits_per_second = 5'000'000, .missed_bytes = 2'000'000, .loss_permille = 20},
+                    seed);
+    check_slow_link({.missed_bytes = 1'000'000, .crashes_again = true}, seed);
+  }
 }
