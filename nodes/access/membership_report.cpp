@@ -1,5 +1,6 @@
 #include "nodes/access/membership_report.hpp"
 
+#include "nodes/cluster/health/troubles.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/peers/link_map.hpp"
 #include "nodes/configuration/host_port.hpp"
@@ -195,6 +196,19 @@ std::vector<cluster::Trouble> troubles_of(const std::vector<cluster::NodeStatus>
   return out;
 }
 
+bool is_catching_up(const std::vector<cluster::NodeStatus>& nodes, uint32_t id) {
+  const auto is_unhealthy
+    = [id](const auto& x) { return x.node().id() == id && !x.unhealthy().empty(); };
+  // Troubles are found twice a second, so one may outlast the connection.
+  const auto sees_it_lag = [id](const auto& x) {
+    return std::ranges::count(x.connected(), id) > 0
+           && std::ranges::any_of(x.trouble(), [id](const auto& y) {
+                return y.node() == id && y.kind() == cluster::behind_trouble;
+              });
+  };
+  return std::ranges::none_of(nodes, is_unhealthy) && std::ranges::any_of(nodes, sees_it_lag);
+}
+
 std::string troubles_text(const std::vector<cluster::NodeStatus>& nodes, uint32_t id) {
   std::string out;
   for (auto& x : troubles_of(nodes, id))
@@ -223,6 +237,11 @@ json nodes_json(const std::vector<cluster::NodeStatus>& nodes, const cluster::Cl
   for (auto id : known)
     if (std::ranges::none_of(nodes, [id](auto& x) { return x.node().id() == id; }))
       out["not_reached"].push_back({{"node", id}, {"troubles", troubles(id)}});
+  for (const auto* list : {"nodes", "not_reached"})
+    if (out.contains(list))
+      for (auto& x : out[list])
+        if (is_catching_up(nodes, x["node"].get<uint32_t>()))
+          x["catching_up"] = true;
   if (!names_zones(map))
     return out;
   for (const auto* list : {"nodes", "not_reached"})

@@ -84,6 +84,10 @@ nlohmann::json to_json(const cluster::NodeStatus& node);
 std::vector<cluster::Trouble> troubles_of(const std::vector<cluster::NodeStatus>& nodes,
                                           uint32_t id);
 
+/// Whether a node is connected and lacks committed entries, and nothing else is known to keep it
+/// from getting them. It need not be one of `nodes`, because its answer may be late.
+bool is_catching_up(const std::vector<cluster::NodeStatus>& nodes, uint32_t id);
+
 /// What these nodes find wrong with one that does not answer, as "; kind: text" for each trouble.
 std::string troubles_text(const std::vector<cluster::NodeStatus>& nodes, uint32_t id);
 

@@ -99,8 +99,14 @@ text_table nodes_table(const std::vector<cluster::NodeStatus>& found,
 void add_node_details(text_table& table, const std::vector<cluster::NodeStatus>& found) {
   const auto state
     = std::ranges::find(table.columns, "State", &text_column::title) - table.columns.begin();
-  for (auto i = found.size(); i < table.rows.size(); ++i)
-    table.rows[i][static_cast<size_t>(state)] = "unreachable";
+  for (size_t i = 0; i < table.rows.size(); ++i) {
+    auto& text = table.rows[i][static_cast<size_t>(state)];
+    const auto is_draining = i < found.size() && found[i].node().state() == cluster::DRAINING;
+    if (nodes::is_catching_up(found, static_cast<uint32_t>(std::stoul(table.rows[i].front()))))
+      text = is_draining ? "draining, catching up" : "catching up";
+    else if (i >= found.size())
+      text = "unreachable";
+  }
   if (std::ranges::all_of(found, [](const auto& x) { return x.key_id().empty(); }))
     return;
   table.columns.insert(table.columns.end() - 1, text_column{"Encryption"});

@@ -18,11 +18,12 @@ function healthTiles({ up, known, gone, partitions, lag }) {
     sum(x.partitions, y => y.restarts + y.entity_restarts)
   );
   const dead = letters?.dead_letters.length;
+  const reachable = Math.max(up.length, known.length - gone.length);
   return div(
     { class: 'tiles' },
     tile(
       'Nodes',
-      `${up.length} of ${Math.max(known.length, up.length)}`,
+      `${reachable} of ${Math.max(known.length, up.length)}`,
       gone.length ? `${gone.length} unreachable` : 'all reachable',
       gone.length ? 'bad' : 'good'
     ),
@@ -86,10 +87,11 @@ function reachableNode(node, leaderZone) {
     ['Connected to', [...node.connected].sort((x, y) => x - y).join(', ') || 'no other nodes'],
     ['Version', node.version]
   ];
+  const state = node.catching_up && node.state === 'active' ? 'catching up' : node.state;
   return nodeCard(
     node.node,
-    node.unhealthy ? 'unhealthy' : node.state,
-    node.unhealthy ? 'bad' : node.state === 'active' ? 'good' : 'under-way',
+    node.unhealthy ? 'unhealthy' : state,
+    node.unhealthy ? 'bad' : state === 'active' ? 'good' : 'under-way',
     node.unhealthy && p({ class: 'bad-words' }, node.unhealthy),
     ...node.troubles.map(x => p({ class: 'hint' }, sentence(x.text))),
     factList(facts)
@@ -109,6 +111,15 @@ const unreachableNode = ({ node, zone }, leaderZone) =>
     zone && factList([zoneFact(zone, leaderZone)])
   );
 
+const lateNode = ({ node, zone, troubles }, leaderZone) =>
+  nodeCard(
+    node,
+    'catching up',
+    'under-way',
+    ...troubles.map(x => p({ class: 'hint' }, sentence(x.text))),
+    zone && factList([zoneFact(zone, leaderZone)])
+  );
+
 /** When the nodes were read for the charts' last sample. */
 let sampledAt = 0;
 
@@ -117,7 +128,8 @@ export function NodesPage() {
   const source = read('/v1/cluster/partitions');
   const missing = instead(nodes, 'the cluster', 8);
   if (missing) return missing;
-  const { nodes: up, known, not_reached: gone = [], leader_zone: leaderZone } = nodes.data;
+  const { nodes: up, known, not_reached: silent = [], leader_zone: leaderZone } = nodes.data;
+  const gone = silent.filter(x => !x.catching_up);
   const partitions = source.data?.partitions ?? [];
   const lag = Math.max(0, ...partitions.map(lagOf));
   if (partitions.length && nodes.at !== sampledAt) {
@@ -131,7 +143,7 @@ export function NodesPage() {
     div(
       { class: 'nodes' },
       ...up.map(x => reachableNode(x, leaderZone)),
-      ...gone.map(x => unreachableNode(x, leaderZone))
+      ...silent.map(x => (x.catching_up ? lateNode : unreachableNode)(x, leaderZone))
     ),
     loadCharts(lag),
     partitionsCard(source, known)

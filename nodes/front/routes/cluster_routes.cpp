@@ -40,6 +40,7 @@ json nodes_schema() {
   const auto troubles
     = list_of(object_of({{"kind", text("The kind of problem.")}, {"text", text()}}));
   const auto zone = text("The node's zone, if it names one.");
+  const auto catching_up = flag("True if the node is connected but lacks committed entries.");
   auto warning = object_of({{"zone", text("The zone whose loss would stop partitions.")},
                             {"partitions", list_of(number("A partition number."))},
                             {"text", text("The risk, and what to do about it.")}});
@@ -47,6 +48,7 @@ json nodes_schema() {
                          {"address", text()},
                          {"zone", zone},
                          {"state", text()},
+                         {"catching_up", catching_up},
                          {"roles", list_of(text())},
                          {"version", text()},
                          {"uptime_ms", number()},
@@ -59,12 +61,14 @@ json nodes_schema() {
                          {"troubles", troubles},
                          {"counters", map_of(number())},
                          {"replicas", list_of(replica_schema())}},
-                        {"zone", "unhealthy", "counters"});
+                        {"zone", "catching_up", "unhealthy", "counters"});
   return object_of(
     {{"nodes", list_of(std::move(node))},
      {"known", list_of(number())},
      {"not_reached",
-      list_of(object_of({{"node", number()}, {"zone", zone}, {"troubles", troubles}}, {"zone"}))},
+      list_of(object_of(
+        {{"node", number()}, {"zone", zone}, {"catching_up", catching_up}, {"troubles", troubles}},
+        {"zone", "catching_up"}))},
      {"leader_zone", text("The zone that leaders prefer, if there is one.")},
      {"zone_warnings", list_of(std::move(warning))}},
     {"not_reached", "leader_zone", "zone_warnings"});
