@@ -2,6 +2,7 @@
 // never.
 #pragma once
 
+#include "nodes/simulation/cargo.hpp"
 #include "nodes/simulation/dice.hpp"
 #include "nodes/simulation/timeline.hpp"
 #include "nodes/simulation/trace.hpp"
@@ -10,10 +11,13 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <utility>
 #include <vector>
 
 namespace touchline::simulated {
+
+class slow_link;
 
 /// Who is at no node: clients.
 inline constexpr uint32_t outside = 0;
@@ -44,7 +48,11 @@ public:
 
   /// Runs `deliver` at `to`, some time, if it is not lost. `content` is a hash of it, for the
   /// trace.
-  void send(uint32_t from, uint32_t to, uint64_t content, std::function<void()> deliver);
+  void send(uint32_t from, uint32_t to, uint64_t content, std::function<void()> deliver,
+            const cargo& load = {});
+
+  /// From now on, all that other nodes send to `to` shares a link of this speed.
+  std::shared_ptr<const slow_link> limit_bandwidth(uint32_t to, int64_t bits_per_second);
 
   /// Of all connections without a quality of their own.
   void set_quality(const link_quality& x) { quality_ = x; }
@@ -76,8 +84,12 @@ public:
   uint64_t delivered() const noexcept { return delivered_; }
 
 private:
-  void send_directly(uint32_t from, uint32_t to, uint64_t content, std::function<void()> deliver);
+  void send_directly(uint32_t from, uint32_t to, uint64_t content, std::function<void()> deliver,
+                     const cargo& load);
   void carry(uint32_t from, uint32_t to, uint64_t content, std::function<void()> deliver);
+  /// `deliver` with the checks at its arrival.
+  std::function<void()> arrival(uint32_t from, uint32_t to, uint64_t content,
+                                std::function<void()> deliver);
 
   timeline& time_;
   dice& chance_;
@@ -85,6 +97,8 @@ private:
   link_quality quality_;
   std::map<std::pair<uint32_t, uint32_t>, bool> cuts_;
   std::map<std::pair<uint32_t, uint32_t>, uint32_t> relays_;
+  /// By receiver.
+  std::map<uint32_t, std::shared_ptr<slow_link>> slow_links_;
   /// How often each node went down.
   std::vector<uint64_t> lives_;
   std::vector<uint32_t> lost_of_earlier_lives_;

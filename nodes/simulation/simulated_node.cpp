@@ -80,13 +80,15 @@ struct simulated_node::network_of_node final : cluster::replica_network {
     if (!to.is_up() || !self.listens_to(to.life_->start.mark()))
       return;
     auto content = trace::of(message.bytes);
+    const cargo load{message.bytes.size(), cargo::kind::consensus, partition, message.may_overtake};
     self.around_.network->send(
       self.place_, to.place_, content,
       [&to, partition, start = self.life_->start.mark(), m = std::move(message)] {
         auto replica = to.life_->replicas->at(partition);
         if (replica && m.to == to.server() && to.listens_to(start))
           caf::anon_send(replica, cluster::consensus_input{m.bytes});
-      });
+      },
+      load);
   }
 
   void ask_content(uint32_t partition, consensus::server_id from,
@@ -328,9 +330,11 @@ void simulated_node::make_guard(bool accepts_loss) {
     auto& to = around_.reached_as(node);
     cluster::peer_identity who;
     who.node = id_;
-    around_.network->send(place_, to.place_, trace::of(news.SerializeAsString()), [&to, who, news] {
-      caf::anon_send(to.life_->guard, cluster::news_input{who, news});
-    });
+    around_.network->send(place_, to.place_, trace::of(news.SerializeAsString()),
+                          [&to, who, news] {
+                            caf::anon_send(to.life_->guard, cluster::news_input{who, news});
+                          },
+                          {news.ByteSizeLong()});
   };
   hands.meet = [this](const cluster::Life& other) {
     return is_up() && life_->met.insert(other.mark()).second;
@@ -543,10 +547,12 @@ void simulated_node::give_content(uint32_t asker, uint32_t partition,
   auto back = [this, asker, partition, cursor = query.cursor()](const cluster::Reply& reply) {
     auto content = trace::of(reply.content().operations()) + reply.code();
     auto& to = around_.reached_as(asker);
-    around_.network->send(place_, to.place_, content, [&to, partition, cursor, reply] {
-      if (auto fetches = to.life_->replicas->at(partition))
-        caf::anon_send(fetches, cluster::content_arrived{cursor, reply});
-    });
+    around_.network->send(place_, to.place_, content,
+                          [&to, partition, cursor, reply] {
+                            if (auto fetches = to.life_->replicas->at(partition))
+                              caf::anon_send(fetches, cluster::content_arrived{cursor, reply});
+                          },
+                          {reply.ByteSizeLong(), cargo::kind::snapshot});
   };
   ask<cluster::Reply>(*around_.system, replica, cluster::content_request{query}, back);
 }

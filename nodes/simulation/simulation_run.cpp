@@ -1,5 +1,6 @@
 #include "nodes/simulation/simulation_run.hpp"
 
+#include "nodes/simulation/bandwidth_trial.hpp"
 #include "nodes/simulation/cluster_checks.hpp"
 #include "nodes/simulation/image_rollback.hpp"
 #include "nodes/simulation/link_trial.hpp"
@@ -50,6 +51,13 @@ void try_links(const scenario& tested, const cluster_options& options, run_outco
   const auto played = tested.create(cluster);
   try_broken_links(cluster, *played);
   mend_and_check(cluster, *played);
+  outcome.problems = cluster.problems();
+  outcome.trace ^= cluster.seen().value();
+}
+
+void try_bandwidth(const scenario& tested, uint64_t seed, uint32_t nodes, run_outcome& outcome) {
+  simulated_cluster cluster{bandwidth_trial_options(seed, nodes)};
+  try_slow_link(cluster, *tested.create(cluster), drawn_bandwidth_plan(seed));
   outcome.problems = cluster.problems();
   outcome.trace ^= cluster.seen().value();
 }
@@ -137,6 +145,8 @@ run_outcome run_seed(const scenario& tested, uint64_t seed, uint32_t nodes,
     try_links(tested, options, outcome);
   if (outcome.problems.empty())
     try_clocks(tested, options, outcome);
+  if (outcome.problems.empty())
+    try_bandwidth(tested, seed, nodes, outcome);
   return outcome;
 }
 

@@ -120,47 +120,46 @@ caf::behavior peer_actor::make_behavior() {
   else
     begin(std::exchange(remote_, nullptr));
   delayed_send(caf::actor{this}, std::chrono::seconds{1}, peer_tick{});
-  return {[this](consensus_output& x) {
-            auto bytes = x.bytes.size() + overhead_bytes;
-            if (!active_ || !admits_replicas_ || !outbox_.has_room(bytes))
-              return;
-            outbox_.place_consensus(x.partition, bytes)
-              .consensus.push_back({x.partition, x.to, std::move(x.bytes)});
-            added();
-          },
-          [this](answer& x) { answer_passed(x); },
-          [this](const actors::acknowledgements& x) { acknowledge_out(x); },
-          [this](const peer_request& x) { return ask(x); },
-          [this](const news_output& x) { tell(x.bytes); },
-          [this](relay_output& x) {
-            return pass_call(remote_, caf::make_message(std::move(x.call)));
-          },
-          [this](wire_relay& x) {
-            return pass_call(is_from_other_end() ? environment_->owner : nullptr,
-                             caf::make_message(relay_input{std::move(x)}));
-          },
-          [this](admit_replicas) { admits_replicas_ = true; },
-          [this](flush_peer) {
-            flush_queued_ = false;
-            flush();
-          },
-          [this](wire_batch& x) {
-            if (is_from_other_end())
-              take(x);
-          },
-          [this](const wire_piece& x) {
-            if (is_from_other_end())
-              take(x);
-          },
-          [this](wire_receipt x) {
-            if (is_from_other_end())
-              receipt(x.number);
-          },
-          [this](receipt_tick) {
-            receipt_queued_ = false;
-            send_receipt();
-          },
-          [this](peer_tick) { expire(); }};
+  return {
+    [this](consensus_output& x) {
+      auto bytes = x.bytes.size() + overhead_bytes;
+      if (!active_ || !admits_replicas_ || !outbox_.has_room(bytes))
+        return;
+      outbox_.place_consensus(x.partition, bytes, x.may_overtake)
+        .consensus.push_back({x.partition, x.to, std::move(x.bytes)});
+      added();
+    },
+    [this](answer& x) { answer_passed(x); },
+    [this](const actors::acknowledgements& x) { acknowledge_out(x); },
+    [this](const peer_request& x) { return ask(x); },
+    [this](const news_output& x) { tell(x.bytes); },
+    [this](relay_output& x) { return pass_call(remote_, caf::make_message(std::move(x.call))); },
+    [this](wire_relay& x) {
+      return pass_call(is_from_other_end() ? environment_->owner : nullptr,
+                       caf::make_message(relay_input{std::move(x)}));
+    },
+    [this](admit_replicas) { admits_replicas_ = true; },
+    [this](flush_peer) {
+      flush_queued_ = false;
+      flush();
+    },
+    [this](wire_batch& x) {
+      if (is_from_other_end())
+        take(x);
+    },
+    [this](const wire_piece& x) {
+      if (is_from_other_end())
+        take(x);
+    },
+    [this](wire_receipt x) {
+      if (is_from_other_end())
+        receipt(x.number);
+    },
+    [this](receipt_tick) {
+      receipt_queued_ = false;
+      send_receipt(receipts_.take_overdue());
+    },
+    [this](peer_tick) { expire(); }};
 }
 
 void peer_actor::on_exit() {
@@ -492,21 +491,16 @@ void peer_actor::take_news(const std::string& bytes) {
 
 /// Flow control needs no receipt for each batch.
 void peer_actor::note_received(uint64_t number, size_t bytes) {
-  received_ = number;
-  unreceipted_bytes_ += bytes;
-  if (received_ - receipted_ >= options_.receipt_batches
-      || unreceipted_bytes_ >= options_.receipt_bytes)
-    send_receipt();
+  if (receipts_.note(number, bytes))
+    send_receipt(receipts_.take());
   else if (!std::exchange(receipt_queued_, true))
-    delayed_send(caf::actor{this}, std::chrono::milliseconds{options_.receipt_ms}, receipt_tick{});
+    delayed_send(caf::actor{this}, std::chrono::milliseconds{receipt_schedule::delay_ms},
+                 receipt_tick{});
 }
 
-void peer_actor::send_receipt() {
-  if (!active_ || receipted_ == received_)
-    return;
-  receipted_ = received_;
-  unreceipted_bytes_ = 0;
-  send(remote_, wire_receipt{received_});
+void peer_actor::send_receipt(std::optional<uint64_t> number) {
+  if (active_ && number)
+    send(remote_, wire_receipt{*number});
 }
 
 void peer_actor::take_consensus(wire_consensus& x) {
@@ -660,7 +654,9 @@ void peer_actor::respond(uint64_t number, const Reply& reply) {
     bytes = failed(OVERLOADED,
                    "Too many messages are queued for " + who_.name() + ". Retry in a few seconds.")
               .SerializeAsString();
-  outbox_.place(bytes.size() + overhead_bytes).replies.push_back({number, std::move(bytes)});
+  const auto size = bytes.size() + overhead_bytes;
+  (reply.has_content() ? outbox_.place_bulk(size) : outbox_.place(size))
+    .replies.push_back({number, std::move(bytes)});
   added();
 }
 

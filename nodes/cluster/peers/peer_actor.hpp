@@ -36,11 +36,6 @@ struct peer_options {
   /// Beyond `max_waiting_bytes` consensus and messages between entities are lost here, which they
   /// survive; commands, questions and answers to them are refused as overloaded.
   outbox_options outbox;
-  /// A receipt is sent for so many batches, or bytes in them, at the latest after `receipt_ms`. Far
-  /// below the window.
-  size_t receipt_batches = 8;
-  size_t receipt_bytes = size_t{128} << 10;
-  int64_t receipt_ms = 50;
   /// Commands and questions that wait for the other end.
   size_t max_pending = 65'536;
   /// Patience with the first words of the other end, in milliseconds.
@@ -148,7 +143,7 @@ private:
   void serve(uint64_t number, serve_request question);
   void respond(uint64_t number, const Reply& reply);
   void note_received(uint64_t number, size_t bytes);
-  void send_receipt();
+  void send_receipt(std::optional<uint64_t> number);
   void receipt(uint64_t number);
   void expire();
 
@@ -183,10 +178,7 @@ private:
   bool takes_pieces_ = false;
   piece_collector pieces_;
 
-  /// What came and has no receipt yet.
-  uint64_t received_ = 0;
-  uint64_t receipted_ = 0;
-  size_t unreceipted_bytes_ = 0;
+  receipt_schedule receipts_;
   bool receipt_queued_ = false;
 
   uint64_t last_token_ = 0;
