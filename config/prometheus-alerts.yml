@@ -57,6 +57,12 @@ groups:
         annotations:
           summary: "Followers of {{ $labels.instance }} are lagging behind."
           description: "One more failure could stop the affected partitions. Run `touchline nodes` to see which node is lagging. See docs/operator/monitoring.md#replicabehind"
+      - alert: DataFilesLost
+        expr: touchline_troubles{trouble="data-files-lost"} > 0
+        labels: {severity: page}
+        annotations:
+          summary: "The data files of {{ $labels.instance }} were deleted or replaced."
+          description: "The node cannot save changes, and may hold the only copy. Do not stop it before you have made a backup. See docs/operator/monitoring.md#datafileslost"
       - alert: DiskFull
         expr: touchline_troubles{trouble="disk-full"} > 0
         for: 10s

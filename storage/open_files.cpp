@@ -42,7 +42,8 @@ void open_files::watch(const std::filesystem::path& path, int descriptor) {
 void open_files::forget(const std::filesystem::path& path) {
   const std::lock_guard lock{mutex_};
   auto files = *files_;
-  std::erase_if(files, [name = path.filename()](const file& x) { return x.path.filename() == name; });
+  std::erase_if(files,
+                [name = path.filename()](const file& x) { return x.path.filename() == name; });
   files_ = std::make_shared<const std::vector<file>>(std::move(files));
 }
 
@@ -55,7 +56,8 @@ result<void> open_files::check() const {
   const auto files = current();
   for (const auto& x : *files)
     // If the list has changed meanwhile, the store itself may have replaced the file.
-    if (const auto* fate = fate_of(x.path, x.device, x.inode); fate != nullptr && files == current())
+    if (const auto* fate = fate_of(x.path, x.device, x.inode);
+        fate != nullptr && files == current())
       return tl::make_unexpected(
         storage_error{error_code::files_lost,
                       "the file " + x.path.string() + " was " + fate + " while it was in use"});

@@ -11,6 +11,7 @@
 #include "nodes/cluster/peers/network.hpp"
 #include "nodes/cluster/peers/wire_version.hpp"
 #include "nodes/security/certificate_proof.hpp"
+#include "nodes/security/fallback_socket.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "nodes/security/node_door.hpp"
 
@@ -559,7 +560,9 @@ tl::expected<void, refusal> act_without_token(cluster_access& access, const conn
 }
 
 std::optional<connection> find_door(const configuration& config) {
-  auto where = read_node_door(config.data_directory);
+  const auto hidden = find_hidden_server(config.data_directory);
+  auto where = hidden && hidden->contact.port != 0 ? host_port{"127.0.0.1", hidden->contact.port}
+                                                   : read_node_door(config.data_directory);
   if (!where)
     return std::nullopt;
   return connection{{*where}, {}, config.data_directory};
@@ -567,7 +570,9 @@ std::optional<connection> find_door(const configuration& config) {
 
 tl::expected<void, refusal> act_as_owner(cluster_access& access,
                                          const std::filesystem::path& data_directory) {
-  auto key = identity_key::open(data_directory);
+  const auto hidden = find_hidden_server(data_directory);
+  const auto told = hidden ? identity_key::of_bytes(hidden->contact.key) : std::nullopt;
+  auto key = told ? *told : identity_key::open(data_directory);
   if (!key)
     return tl::unexpected{key.error()};
   auto mint = [key = *key] {

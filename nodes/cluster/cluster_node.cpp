@@ -29,6 +29,7 @@
 #include "nodes/cluster/side_read_worker.hpp"
 #include "nodes/configuration/host_port.hpp"
 #include "nodes/records/copy_advice.hpp"
+#include "nodes/security/fallback_socket.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "nodes/security/node_door.hpp"
 #include "nodes/security/storage_keys.hpp"
@@ -147,11 +148,16 @@ void replace_key_file(const std::filesystem::path& directory, std::string_view b
     spdlog::warn("cannot save the cluster's signing key: {}", kept.error().text);
 }
 
-refusal why_not_started(uint32_t partition, const cluster::problem_board& problems) {
+std::optional<std::string> find_full_disk(const cluster::problem_board& problems) {
   for (const auto& x : problems.current().value_or(std::vector<cluster::Trouble>{}))
     if (x.kind() == cluster::full_disk_trouble)
-      return {DISK_FULL,
-              fmt::format("Partition {} did not start, because {}.", partition, x.text())};
+      return x.text();
+  return std::nullopt;
+}
+
+refusal why_not_started(uint32_t partition, const cluster::problem_board& problems) {
+  if (const auto full = find_full_disk(problems))
+    return {DISK_FULL, fmt::format("Partition {} did not start, because {}.", partition, *full)};
   return {UNAVAILABLE,
           fmt::format("Partition {} did not start. The data directory may belong to a cluster.",
                       partition)};
@@ -200,6 +206,8 @@ tl::expected<std::unique_ptr<cluster_node>, refusal> cluster_node::start(
                                                             connector_options_of(setup.config));
     node->open_door();
   }
+  if (setup.id != 0 || setup.has_door)
+    node->start_fallback_socket();
   return node;
 }
 
@@ -335,11 +343,22 @@ tl::expected<void, refusal> cluster_node::look_for_loss(const cluster_node_setup
     if (auto done = commit(*store_, std::move(batch)); !done)
       return done;
   }
-  if (setup.id == 0)
-    return {};
-  auto life
-    = cluster::begin_life(*store_, *self_, draw_mark(),
-                          accepts ? static_cast<uint64_t>(actors::system_clock().now_ms()) : 0);
+  return setup.id == 0 ? tl::expected<void, refusal>{} : begin_life(accepts);
+}
+
+/// On a full disk, the node continues its previous start without writing anything, so that commands
+/// can reach it. It restarts when there is space.
+tl::expected<void, refusal> cluster_node::begin_life(bool accepts_loss) {
+  auto life = cluster::begin_life(
+    *store_, *self_, draw_mark(),
+    accepts_loss ? static_cast<uint64_t>(actors::system_clock().now_ms()) : 0);
+  if (!life && life.error().code == DISK_FULL && !accepts_loss
+      && !cluster::has_never_joined(*store_))
+    if (auto last = cluster::stored_life(*store_); last && last->mark() != 0) {
+      store_->refuse_writes({storage::error_code::disk_full, life.error().text.text()});
+      is_life_unwritten_ = true;
+      life = std::move(last);
+    }
   if (!life)
     return tl::unexpected{life.error()};
   *life_ = std::move(*life);
@@ -524,6 +543,7 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
       saved_key_ = environment_->identity_key;
       replace_key_file(data_directory_, saved_key_);
     }
+    retry_refused_writes(now_ms);
     show_writer(*system_, writer_->statistics());
     show_total(*system_, "overdue-rounds",
                "Rounds of proposals that began before the previous one was committed.",
@@ -648,7 +668,9 @@ tl::expected<void, refusal> cluster_node::wait_until_leading() {
   for (uint32_t i = 0; i < runtime_->routes().partitions();) {
     if (auto why = failure())
       return tl::unexpected{*why};
-    if (runtime_->routes().here(i))
+    // A server starts with paused partitions, so that it can be inspected and backed up.
+    if (runtime_->routes().here(i)
+        || (!environment_->watched_directory.empty() && find_full_disk(problems())))
       ++i;
     else if (actors::system_clock().steady_ms() > deadline)
       return tl::unexpected{why_not_started(i, problems())};
@@ -672,9 +694,51 @@ void cluster_node::open_door() {
     return;
   }
   port_ = *port;
-  if (auto written = write_node_door(data_directory_, port_); !written)
-    spdlog::warn("other commands cannot find this process: {}", written.error().text);
   has_door_ = true;
+  if (auto written = write_node_door(data_directory_, port_); !written) {
+    spdlog::warn("{} This will be retried.", written.error().text);
+    is_door_unwritten_ = true;
+  }
+}
+
+void cluster_node::start_fallback_socket() {
+  std::vector<std::filesystem::path> needed{data_directory_ / identity_key_file,
+                                            data_directory_ / storage::lock_file_name};
+  if (has_door_)
+    needed.push_back(data_directory_ / node_door_file);
+  const auto contact = [this] {
+    const auto known = key();
+    return server_contact{has_door_ ? port_ : uint16_t{0}, known ? known->bytes() : ""};
+  };
+  fallback_ = std::make_shared<fallback_socket>(
+    data_directory_, [this, contact, needed]() -> std::optional<server_contact> {
+      const auto is_missing = [](const std::filesystem::path& file) {
+        std::error_code unknown;
+        return !std::filesystem::exists(file, unknown);
+      };
+      const auto writable = store_->check_writable();
+      if (std::ranges::any_of(needed, is_missing)
+          || (!writable && writable.error().code != storage::error_code::disk_full))
+        return contact();
+      return std::nullopt;
+    });
+}
+
+void cluster_node::retry_refused_writes(int64_t now_ms) {
+  constexpr int64_t interval_ms = 1'000;
+  if (now_ms - retried_ms_ < interval_ms)
+    return;
+  retried_ms_ = now_ms;
+  if (is_door_unwritten_ && store_->check_writable() && write_node_door(data_directory_, port_))
+    is_door_unwritten_ = false;
+  if (!is_life_unwritten_ || wants_restart_)
+    return;
+  // Restarting with lost files would close them for good.
+  if (store_->check_writable().error().code == storage::error_code::disk_full
+      && store_->has_room_for(cluster::full_disk_bytes)) {
+    spdlog::info("the disk has free space again; restarting");
+    wants_restart_ = true;
+  }
 }
 
 cluster_node::cluster_node()
@@ -717,6 +781,7 @@ bool cluster_node::may_serve() const {
 }
 
 cluster_node::~cluster_node() {
+  fallback_.reset();
   if (environment_ && environment_->files)
     environment_->files->stop();
   if (has_door_) {

@@ -1,7 +1,7 @@
 #include "nodes/records/stored_state.hpp"
 
-#include "nodes/security/fallback_socket.hpp"
 #include "nodes/records/state_replay.hpp"
+#include "nodes/security/fallback_socket.hpp"
 
 namespace touchline::nodes {
 

@@ -204,10 +204,11 @@ tl::expected<std::string, std::string> hold_pending_calls(storage::store& in, in
   std::vector<std::string> counts;
   for (const auto& [name, count] : held)
     counts.push_back(counted(count, "pending call") + " of " + name);
-  return fmt::format("Held {}, because the old cluster may already have run them. Start the server, "
-                     "review them with `effects` in the shell, and enter `effects retry` to run "
-                     "them.",
-                     fmt::join(counts, " and "));
+  return fmt::format(
+    "Held {}, because the old cluster may already have run them. Start the server, "
+    "review them with `effects` in the shell, and enter `effects retry` to run "
+    "them.",
+    fmt::join(counts, " and "));
 }
 
 } // namespace

@@ -249,9 +249,8 @@ tl::expected<std::string, refusal> download_tenants(league_access& access,
   });
 }
 
-tl::expected<std::string, refusal> download_stored_tenants(const storage::store& from,
-                                                           uint32_t partitions,
-                                                           const std::vector<std::string>& tenants) {
+tl::expected<std::string, refusal> download_stored_tenants(
+  const storage::store& from, uint32_t partitions, const std::vector<std::string>& tenants) {
   return download_unlocked(from, partitions, tenants, [] { return tenant_outcome{}; });
 }
 

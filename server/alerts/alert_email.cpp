@@ -43,6 +43,11 @@ constexpr auto guides = std::to_array<guide>({
    "Read its log, remove the cause, and make sure that it starts again.", "monitoring.md#nodedown"},
   {start_problem, "The server is waiting to start", "Remove the cause. The server keeps retrying.",
    "encryption.md"},
+  {cluster::lost_files_trouble, "The data files were deleted or replaced",
+   "Do not stop or restart the server, because it may hold the only copy of the data. If the files "
+   "were moved, move them back. Otherwise run \"touchline backup\" now, to a folder outside the "
+   "data directory.",
+   "monitoring.md#datafileslost"},
   {cluster::full_disk_trouble, "The disk is full",
    "Free some space or enlarge the disk. Do not delete files in the data directory. The server "
    "cannot save changes until there is space, and then continues automatically.",

@@ -40,7 +40,8 @@ storage::result<paused_replica> paused_content::read(uint32_t partition) {
   auto content = std::make_shared<storage::overlaid_store>(
     std::shared_ptr<const storage::ordered_store>{std::shared_ptr<void>{}, below});
   return add_log(store_, group, *content).map([&] {
-    return (cached_[partition] = {std::move(version), {end_of_log(state->stored), content}}).replica;
+    return (cached_[partition] = {std::move(version), {end_of_log(state->stored), content}})
+      .replica;
   });
 }
 

@@ -159,7 +159,8 @@ void store_reader::serve_without_leader(const store_question& x, const nodes::St
     request(other, poll_timeout, store_request(x.partition, question.SerializeAsString()))
       .then(
         [this, poll, other](const Reply& reply) {
-          if (nodes::StoreReply found; found.ParseFromString(reply.store()) && found.has_paused_log()) {
+          if (nodes::StoreReply found;
+              found.ParseFromString(reply.store()) && found.has_paused_log()) {
             ++poll->paused;
             const log_end end{found.paused_log().last_term(), found.paused_log().last_index()};
             if (end > poll->newest) {

@@ -33,6 +33,11 @@ std::vector<trouble_book::line> node_watch::look(const seen_cluster& x) {
   if (!x.conflicts.empty())
     found.push_back(make_trouble(conflict_trouble, x.self, x.conflicts));
   found.insert(found.end(), x.broken_links.begin(), x.broken_links.end());
+  if (!x.lost_files.empty())
+    found.push_back(make_trouble(
+      lost_files_trouble, x.self,
+      fmt::format("{} has stopped saving changes, because {}; make a backup before you stop it",
+                  node_text(x.self), x.lost_files)));
   find_leaderless(x, found);
   find_full_disk(x, found);
   find_lags(x, found);

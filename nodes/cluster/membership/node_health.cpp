@@ -31,6 +31,15 @@ void node_actor::watch() {
   if (environment_->reports_clock)
     seen.clock = clock.trouble(seen.self);
   auto why = split_.why_unready(static_cast<size_t>(map_.node_size()));
+  if (const auto writable = environment_->store->check_writable(); !writable) {
+    // An idle replica would not notice, and would go on leading.
+    for (auto& [partition, replica] : environment_->replicas->all())
+      send(replica, disk_failure{writable.error().text, writable.error().code});
+    if (writable.error().code != storage::error_code::disk_full) {
+      seen.lost_files = writable.error().text;
+      why = "This node is not ready: its data files were deleted or replaced.";
+    }
+  }
   if (why.empty() && purge_.is_late())
     why = "This node is not ready: " + seen.purge + '.';
   if (auto& routes = environment_->runtime->routes(); why != routes.suspension())

@@ -26,6 +26,20 @@ struct collection {
   }
 };
 
+/// A paused replica knows its voters. Otherwise the map is enough to find such a replica.
+void add_voters(store_question& to, const std::map<uint32_t, replica_news>& replicas,
+                const ClusterMap& map, const peer_table& peers) {
+  if (const auto own = replicas.find(to.partition); own != replicas.end())
+    to.voters = own->second.paused_voters;
+  to.is_paused = !to.voters.empty();
+  if (!to.is_paused)
+    for (const auto server : servers_of(map, to.partition))
+      to.voters.push_back(consensus::node_of(server));
+  for (const auto node : to.voters)
+    if (auto peer = peers.at(node))
+      to.others.push_back(std::move(peer));
+}
+
 /// Whether visitors of a gateway wait for the answer.
 bool serves_visitors(const AdminRequest& x) {
   return x.has_who_am_i() || x.tail().open_only() || x.tail().in_order();
@@ -86,15 +100,18 @@ caf::result<Reply> node_actor::serve_partition(const PartitionQuery& x) {
   auto nobody
     = failed(UNAVAILABLE, "This node is not the leader of partition "
                             + std::to_string(x.partition()) + ". Send the request to the leader.");
-  if (!replica)
-    return nobody;
   // A message can be promised an answer once: whoever answers otherwise comes first.
-  auto here = environment_->runtime->routes().here(x.partition());
-  if (x.about_case() == PartitionQuery::kStore) {
+  if (x.about_case() == PartitionQuery::kStore && x.partition() < environment_->partitions) {
+    store_question question{x.partition(), x.store()};
+    if (!is_led(x.partition()))
+      add_voters(question, replica_states_, map_, *environment_->peers);
     auto promise = make_response_promise();
-    promise.delegate(reader_, store_question{x.partition(), x.store()});
+    promise.delegate(reader_, std::move(question));
     return promise;
   }
+  if (!replica)
+    return nobody;
+  auto here = environment_->runtime->routes().here(x.partition());
   if (x.has_read() && environment_->replica_reader) {
     auto promise = make_response_promise();
     promise.delegate(environment_->replica_reader, replica_question{x.partition(), x.read()});

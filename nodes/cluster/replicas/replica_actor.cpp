@@ -85,11 +85,8 @@ caf::behavior replica_actor::make_behavior() {
             upkeep();
             plan_upkeep();
           },
-          [this](try_again) { restart("checking whether the disk has free space again"); },
-          [this](const disk_failure& x) {
-            if (!disk_failed_)
-              stop({storage::error_code::io_error, x.why});
-          },
+          [this](try_again) { try_to_resume(); },
+          [this](const disk_failure& x) { take_disk_failure(x); },
           [this](peer_lost x) { lost_peer(x.node); },
           [this](stand_now x) {
             if (core_ && core_->term() == x.term
@@ -234,20 +231,40 @@ void replica_actor::restart(const std::string& why) {
   write(std::move(batch), urgency::now, {.then = &replica_actor::load});
 }
 
+void replica_actor::take_disk_failure(const disk_failure& x) {
+  // A paused replica looks at the store itself before it resumes.
+  if (x.code == storage::error_code::io_error ? !disk_failed_ : failure_.empty())
+    stop({x.code, x.why});
+}
+
+void replica_actor::try_to_resume() {
+  if (const auto writable = environment_->store->check_writable(); !writable)
+    stop(writable.error());
+  else
+    restart("checking whether it can write again");
+}
+
 void replica_actor::stop(const storage::storage_error& why) {
   auto first = failure_.empty();
   failure_ = why.text;
   disk_full_ = why.code == storage::error_code::disk_full;
+  files_lost_ = why.code == storage::error_code::files_lost;
   disk_failed_ = why.code == storage::error_code::io_error;
   damaged_ = why.code == storage::error_code::damaged;
   // Where others take over, callers need no room on this disk: they try again.
   auto replicated = core_ && core_->committed_members().voters() > 1;
   auto full = disk_full_ ? advice_on_full_disk : ".";
+  if (core_)
+    last_voters_ = voter_nodes(core_->committed_members().servers);
+  // They can be answered from what is stored, once the node knows of the pause.
+  if (storage::pauses_writing(why.code))
+    for (auto& reader : std::exchange(readers_, {}))
+      reader.promise.deliver(refusal{UNAVAILABLE, why.text + '.'});
   leave_core({replicated ? UNAVAILABLE : actors::to_refusal(why).code, why.text + full});
-  if (why.code == storage::error_code::disk_full) {
+  if (storage::pauses_writing(why.code)) {
     if (first)
-      spdlog::error("partition {}: the replica is paused until the disk has free space: {}",
-                    partition_, why.text);
+      spdlog::error("partition {}: the replica is paused until {}: {}", partition_,
+                    disk_full_ ? "the disk has free space" : "its files are back", why.text);
     delayed_send(caf::actor{this}, std::chrono::milliseconds{options_.disk_retry_ms}, try_again{});
   } else {
     spdlog::error("partition {}: the replica has stopped: {}", partition_, why.text);
@@ -365,6 +382,9 @@ void replica_actor::tell() {
   news.partition = partition_;
   news.failure = failure_;
   news.disk_full = disk_full_ && !failure_.empty();
+  news.files_lost = files_lost_ && !failure_.empty();
+  if (news.disk_full || news.files_lost)
+    news.paused_voters = last_voters_;
   news.disk_failed = disk_failed_;
   news.damaged = damaged_ && !failure_.empty();
   if (core_) {
@@ -612,7 +632,7 @@ bool replica_actor::obey_conflicts() {
   if (!core_)
     return true;
   stopped_by_conflict_ = true;
-  disk_full_ = damaged_ = false;
+  disk_full_ = files_lost_ = damaged_ = false;
   failure_ = "the partition is stopped until an operator resolves a conflict between its replicas";
   environment_->marks->forget(partition_);
   leave_core({UNAVAILABLE, failure_ + '.'});

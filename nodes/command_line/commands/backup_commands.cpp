@@ -5,7 +5,6 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/access/connect_access.hpp"
-#include "nodes/access/open_access.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/backup/backup_check.hpp"
 #include "nodes/backup/backup_dates.hpp"
@@ -23,7 +22,7 @@
 #include "nodes/backup/restore/survivors.hpp"
 #include "nodes/backup/restore/tenant_rules.hpp"
 #include "nodes/cluster/membership/schema.hpp"
-#include "nodes/cluster/replicas/stored_content.hpp"
+#include "nodes/command_line/commands/copy_source.hpp"
 #include "nodes/command_line/commands/tenant_commands.hpp"
 #include "nodes/command_line/serving/end_signals.hpp"
 #include "nodes/records/flow_text.hpp"
@@ -121,55 +120,13 @@ int end_backup_output() {
 
 // -- backup ---------------------------------------------------------------------------------------
 
-/// A league, and the connection to it if it is in use.
-struct opened_league {
-  std::unique_ptr<cluster_access> access;
-  backup_source source;
-};
-
-tl::expected<opened_league, std::string> open_league(common_options options,
-                                                     const std::function<bool()>& stop) {
-  if (!options.why_not_local.empty())
-    return tl::unexpected{options.why_not_local};
-  opened_league out;
-  if (!options.connect) {
-    if (auto there = check_stored(options.config); !there)
-      return tl::unexpected{there.error()};
-    auto stored = open_data_directory(options.config);
-    if (stored) {
-      auto content = cluster::with_logs(std::move(*stored));
-      auto source = content
-                      ? source_of(std::move(*content))
-                      : tl::expected<backup_source, std::string>{tl::unexpected{content.error()}};
-      if (!source)
-        return tl::unexpected{source.error()};
-      out.source = std::move(*source);
-      return out;
-    }
-    options.connect = find_door(options.config);
-    if (!options.connect)
-      return tl::unexpected{stored.error()
-                            + " To back up a running cluster, use --connect HOST:PORT."};
-  }
-  auto access = connect_for_command(options);
-  if (!access)
-    return tl::unexpected{access.error().text};
-  (*access)->stop_waiting_when(stop);
-  auto source = source_of(**access);
-  if (!source)
-    return tl::unexpected{source.error()};
-  out.source = std::move(*source);
-  out.access = std::move(*access);
-  return out;
-}
-
 int back_up(const common_options& options, const backup_arguments& args) {
   const end_signals signals;
   const std::function<bool()> stop = [&signals] { return signals.wait(0); };
   auto key = find_key(args);
   if (!key)
     return fail(key.error());
-  auto league = open_league(options, stop);
+  auto league = open_copy_source(options, stop);
   if (!league)
     return fail(league.error());
   auto place = backup_place::open(args.folder, {.stop = stop});
@@ -339,7 +296,7 @@ tl::expected<std::optional<erasure_list>, std::string> erasures_of_cluster(
   const auto is_named = args.is_restored || !common.config_file.empty()
                         || !common.data_directory.empty() || !common.connect.empty()
                         || !file_in_environment().empty() || options.config.cluster.has_value();
-  const auto league = open_league(options, stop);
+  const auto league = open_copy_source(options, stop);
   const auto is_related = league && (args.is_restored || league->source.birth == newest.birth());
   if (!is_related && !is_named)
     return std::nullopt;

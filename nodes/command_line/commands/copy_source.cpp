@@ -19,7 +19,9 @@ tl::expected<copy_source, std::string> open_copy_source(common_options options,
     if (stored)
       return cluster::with_logs(std::move(*stored))
         .and_then([](auto content) { return source_of(std::move(content)); })
-        .map([](backup_source source) { return copy_source{nullptr, std::move(source)}; });
+        .map([](backup_source source) {
+          return copy_source{nullptr, std::move(source)};
+        });
     options.connect = find_door(options.config);
     if (!options.connect)
       return tl::unexpected{stored.error() + " For a running cluster, use --connect HOST:PORT."};
@@ -28,8 +30,9 @@ tl::expected<copy_source, std::string> open_copy_source(common_options options,
   if (!access)
     return tl::unexpected{access.error().text};
   (*access)->stop_waiting_when(stop);
-  return source_of(**access).map(
-    [&access](backup_source source) { return copy_source{std::move(*access), std::move(source)}; });
+  return source_of(**access).map([&access](backup_source source) {
+    return copy_source{std::move(*access), std::move(source)};
+  });
 }
 
 } // namespace touchline::nodes

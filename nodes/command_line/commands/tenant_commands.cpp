@@ -60,8 +60,8 @@ int download_tenant(const common_options& options, const tenant_arguments& args)
   const auto partitions = from->source.partitions;
   const remote_store store{*from->source.reads, partitions};
   const auto tenants = extension<tenant_rules>().joined_tenants(store, tenant);
-  const auto file
-    = tenants.and_then([&](const auto& x) { return download_stored_tenants(store, partitions, x); });
+  const auto file = tenants.and_then(
+    [&](const auto& x) { return download_stored_tenants(store, partitions, x); });
   if (!file)
     return fail(file.error().text);
   if (const auto written = out->write(*file).and_then([&] { return out->finish(); }); !written)
