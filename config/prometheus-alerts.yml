@@ -115,7 +115,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} does not trust its clock."
-          description: "Deletion, expiry and timers may be waiting. Run `touchline nodes`, and correct the clock if it is wrong. See docs/operator/monitoring.md#clockindoubt"
+          description: "Deletion, expiry and timers may be waiting. Run `touchline nodes`, and correct the clock if it is wrong, or run `touchline confirm-time` if it is right. See docs/operator/monitoring.md#clockindoubt"
       - alert: PurgeStuck
         expr: touchline_troubles{trouble="purge"} > 0
         for: 10m

@@ -148,7 +148,7 @@ tests:
           - exp_labels: {instance: two, trouble: clock-in-doubt, severity: ticket}
             exp_annotations:
               summary: "two does not trust its clock."
-              description: "Deletion, expiry and timers may be waiting. Run `touchline nodes`, and correct the clock if it is wrong. See docs/operator/monitoring.md#clockindoubt"
+              description: "Deletion, expiry and timers may be waiting. Run `touchline nodes`, and correct the clock if it is wrong, or run `touchline confirm-time` if it is right. See docs/operator/monitoring.md#clockindoubt"
       - eval_time: 4m
         alertname: CertificateExpires
         exp_alerts:
