@@ -124,8 +124,8 @@ private:
         cluster_.crash(node_);
         cluster_.start(node_);
       }
-      for (; next_us <= cluster_.now_us(); next_us += plan_.command_interval_us)
-        open_->emplace(fmt::format("slow-{}", ++sent_),
+      for (; next_us <= cluster_.now_us(); next_us += plan_.command_interval_us, ++sent_)
+        open_->emplace(fmt::format("slow-{}", sent_),
                        open_command{cluster_.now_us(), 0, (sent_ % cluster_.nodes()) + 1});
     }
     return true;
