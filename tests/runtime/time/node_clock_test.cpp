@@ -45,6 +45,14 @@ struct machine : actors::clock {
     node = std::make_unique<actors::node_clock>(*this, saved, options);
   }
 
+  /// The clock changes while the node is down.
+  void restart_with(int64_t new_error_ms, int64_t down_ms) {
+    const auto saved = node->state();
+    booted_ms = true_ms += down_ms;
+    error_ms = new_error_ms;
+    node = std::make_unique<actors::node_clock>(*this, saved, options);
+  }
+
   bool doubts() const { return node->read().doubt.is_doubted(); }
   int64_t earliest_ms() const { return node->read().earliest_ms(); }
   int64_t plausible_ms() const { return node->read().plausible_ms(); }
@@ -166,8 +174,7 @@ BOOST_FIXTURE_TEST_CASE(a_jump_is_not_plausible_even_after_a_restart, machine) {
   BOOST_TEST(plausible_ms() == true_ms);
   restart(2 * day);
   BOOST_TEST(plausible_ms() == true_ms);
-  error_ms = 0;
-  restart(hour);
+  restart_with(0, hour);
   BOOST_TEST(plausible_ms() == true_ms);
 }
 
@@ -176,12 +183,11 @@ BOOST_AUTO_TEST_CASE(a_clock_that_is_wrong_at_the_start_counts_once_it_is_correc
     for (const auto is_stopped : {false, true}) {
       machine x;
       x.restart(20 * day);
-      x.error_ms = wrong_by;
-      x.restart(7 * day);
+      x.restart_with(wrong_by, 7 * day);
       x.run(10 * minute);
-      x.error_ms = 0;
       if (is_stopped)
-        x.restart(minute);
+        x.restart_with(0, minute);
+      x.error_ms = 0;
       x.run(minute);
       // A time after the trusted one was taken for right, so its correction is a jump.
       if (wrong_by != -10 * day || is_stopped)
@@ -205,8 +211,7 @@ BOOST_FIXTURE_TEST_CASE(a_server_that_runs_two_hours_a_week_catches_up_after_a_d
 BOOST_FIXTURE_TEST_CASE(a_late_start_needs_an_hour_of_its_own, machine) {
   restart(7 * day);
   run(day - minute);
-  error_ms = 20 * day;
-  restart(0);
+  restart_with(20 * day, 0);
   run(hour - minute);
   BOOST_TEST(earliest_ms() == true_ms);
   run(minute);
@@ -264,9 +269,9 @@ BOOST_FIXTURE_TEST_CASE(a_majority_that_jumps_together_confirms_nothing, three_m
 }
 
 BOOST_FIXTURE_TEST_CASE(an_outage_counts_as_far_as_the_majority_has_seen_it, three_machines) {
-  all[0].error_ms = 10 * day;
-  for (auto& x : all)
-    x.restart(7 * day);
+  all[0].restart_with(10 * day, 7 * day);
+  all[1].restart(7 * day);
+  all[2].restart(7 * day);
   for (const auto count : {2U, 3U}) {
     gossip(count);
     for (uint32_t i = 0; i < count; ++i) {

@@ -2,17 +2,20 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "alarm_messages.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/simulation/clock_trial.hpp"
-#include "tests/runtime/schedules/diary_application.hpp"
+#include "touchline/workflow.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <spdlog/spdlog.h>
 
 #include <random>
 
 namespace {
 
+using namespace alarms;
 using namespace touchline;
 
 constexpr int64_t minute = 60'000;
@@ -20,17 +23,39 @@ constexpr int64_t hour = 60 * minute;
 constexpr int64_t day = 24 * hour;
 constexpr int64_t year = 365 * day;
 
+Note note_of(const std::string& key, const std::string& line) {
+  Note x;
+  x.set_alarm(key);
+  x.set_line(line);
+  return x;
+}
+
+Lines one_line(const std::string& line) {
+  Lines x;
+  x.add_lines(line);
+  return x;
+}
+
 /// A note "NAME@TIME" starts a timer, and "NAME+DELAY" one that counts from the note. The name says
 /// what the timer does, and is written down when it fires.
-struct alarms : diary::book {
-  using book::decide;
+struct alarm_clock {
+  static constexpr std::string_view kind = "alarm";
+  using state = Lines;
+  using event = Lines;
+  using messages = message_list<Note, Read>;
 
-  static decided<event> decide(const state&, const diary::Note& x, const header& head) {
+  static void apply(state& all, const event& added) { all.MergeFrom(added); }
+
+  static decided<event> decide(const state& all, const Read&, const header&) {
+    return decision<event>{}.answer_with(all);
+  }
+
+  static decided<event> decide(const state&, const Note& x, const header& head) {
     decision<event> out;
-    const auto& line = x.text().lines(0);
+    const auto& line = x.line();
     const auto at = line.find_first_of("@+");
     if (at == std::string::npos)
-      return line == "drop" ? out.delete_entity() : out.record(x.text());
+      return line == "drop" ? out.delete_entity() : out.record(one_line(line));
     const auto name = line.substr(0, at);
     const auto due_ms = std::stoll(line.substr(at + 1)) + (line[at] == '+' ? head.time_ms : 0);
     return name == "purge" ? out.start_irreversible_timer(name, due_ms)
@@ -45,15 +70,15 @@ struct alarms : diary::book {
     if (timer.name == "wait-until-sure" && !is_trusted)
       return out.start_timer(timer.name, head.earliest_ms() + hour / 2);
     if (timer.name == "drop-other")
-      out.send(diary::note("other", "drop"));
-    return out.record(diary::note({}, timer.name).text());
+      out.send(note_of("other", "drop"));
+    return out.record(one_line(timer.name));
   }
 };
 
-task<> nap(workflow<>& w, diary::Review start) {
+task<> nap(workflow<>& w, Nap start) {
   const std::chrono::milliseconds time{minute};
-  co_await (start.day() == "sure" ? w.irreversible_sleep(time) : w.sleep(time));
-  w.send(diary::note("naps", start.day()));
+  co_await (start.nap() == "sure" ? w.irreversible_sleep(time) : w.sleep(time));
+  w.send(note_of("naps", start.nap()));
 }
 
 class outages {
@@ -68,7 +93,7 @@ public:
   int64_t now_ms() { return cluster_.node(1).clock().now_ms(); }
 
   void note(const std::string& key, const std::string& line) {
-    BOOST_TEST_REQUIRE(client_.ask(diary::note(key, line)).ok());
+    BOOST_TEST_REQUIRE(client_.ask(note_of(key, line)).ok());
   }
 
   void set(const std::string& key, const std::string& name, int64_t in_ms) {
@@ -76,23 +101,15 @@ public:
   }
 
   void start_nap(const std::string& key) {
-    diary::Review start;
-    start.set_day(key);
-    // Its answer comes at the end.
-    header head;
-    head.to = "review/" + key;
-    head.id = head.correlation = key;
-    head.time_ms = now_ms();
-    for (uint32_t node = 1; node <= cluster_.nodes(); ++node)
-      cluster_.send(node, head, number_of<diary::Review>, std::make_shared<diary::Review>(start),
-                    [](const answer&) {});
-    pass(0);
+    Nap start;
+    start.set_nap(key);
+    BOOST_TEST_REQUIRE(client_.ask(start).ok());
   }
 
   std::string lines(const std::string& key) {
-    diary::Read read;
-    read.set_diary(key);
-    diary::Lines found;
+    Read read;
+    read.set_alarm(key);
+    Lines found;
     found.ParseFromString(client_.ask(read).body);
     return fmt::format("{}", fmt::join(found.lines(), " "));
   }
@@ -123,13 +140,10 @@ public:
 
 private:
   simulated::cluster_options options_of(uint32_t nodes) const {
-    const auto app = application{"diary", diary_messages()}
-                       .entity<alarms>()
-                       .workflow<nap>("review")
-                       .effect<diary::Ring>([](const diary::Ring&, const effect_attempt&) {
-                         return result_of_call<diary::Ring>{};
-                       })
-                       .schedule("daily", diary::note("daily", "run"), "0 3 * * *");
+    spdlog::set_level(spdlog::level::off);
+    const auto app
+      = application{"alarms", alarm_messages()}.entity<alarm_clock>().workflow<nap>("nap").schedule(
+        "daily", note_of("daily", "run"), "0 3 * * *");
     BOOST_TEST_REQUIRE(nodes::install(app).value_or("") == "");
     simulated::cluster_options out;
     out.seed = seed_;
