@@ -523,8 +523,12 @@ void implementation::step_vote_request_as_voter(message& incoming, effects& out)
 }
 
 void implementation::step_append_result(message& incoming, effects& out) {
-  if (auto* flow = leads_in(incoming.term) ? flow_to(incoming.from) : nullptr)
-    flow->note_answer(std::get<append_result>(incoming.body).rejected, now);
+  auto& result = std::get<append_result>(incoming.body);
+  if (auto* flow = leads_in(incoming.term) ? flow_to(incoming.from) : nullptr) {
+    flow->note_answer(result.rejected, now);
+    if (result.rejected >= first_fence_index)
+      return;
+  }
   const auto messages_before = out.messages.size();
   step_receive(incoming, out);
   const auto last_offer = offered.find(incoming.from);
@@ -540,7 +544,6 @@ void implementation::step_append_result(message& incoming, effects& out) {
   }
   // F13: the library's heartbeats refer to its newest snapshot, but until the install timeout it
   // reacts only to a rejection of the one that it offered.
-  auto& result = std::get<append_result>(incoming.body);
   if (index == snapshot.index || result.rejected <= index || out.messages.size() > messages_before)
     return;
   offered.erase(last_offer);

@@ -15,10 +15,8 @@ constexpr uint64_t flow_period_ms = 1'000;
 /// wait, and be sent in vain if the leader changed.
 member_flow::room member_flow::room_for(uint64_t last, bool is_hurried, uint64_t now_ms) {
   const auto waiting = last - sent();
-  if (waiting == 0)
+  if (waiting == 0 || (awaits_fence_ && !is_hurried))
     return {};
-  if (is_probing_ && !is_hurried)
-    return in_flight_.empty() ? room{1, 1} : room{};
   start_period_if_due(now_ms);
   auto max_bytes = std::max(options_->max_inflight_bytes, min_inflight_bytes);
   if (!is_hurried)
@@ -36,7 +34,7 @@ member_flow::room member_flow::room_for(uint64_t last, bool is_hurried, uint64_t
 
 void member_flow::note_entries(uint64_t last, size_t bytes, uint64_t now_ms) {
   if (in_flight_.empty())
-    check_ms_ = now_ms + std::max<uint64_t>(check_interval_ms_, options_->heartbeat_ms);
+    check_ms_ = now_ms + options_->heartbeat_ms;
   in_flight_.push_back({last, bytes});
   bytes_ += bytes;
   sent_ms_ = now_ms;
@@ -49,21 +47,20 @@ bool member_flow::take_heartbeat(uint64_t now_ms) {
   return true;
 }
 
-bool member_flow::take_check(uint64_t now_ms) {
-  if (in_flight_.empty() || now_ms < check_ms_)
-    return false;
+std::optional<uint64_t> member_flow::take_check(uint64_t now_ms) {
+  if ((in_flight_.empty() && !awaits_fence_) || now_ms < check_ms_)
+    return std::nullopt;
   check_interval_ms_
     = std::min<uint64_t>(2 * std::max<uint64_t>(check_interval_ms_, options_->heartbeat_ms),
                          options_->election_timeout_ms);
   check_ms_ = now_ms + check_interval_ms_;
-  return true;
+  return awaits_fence_ ? fence_ : sent();
 }
 
 void member_flow::note_match(uint64_t match, uint64_t now_ms) {
   if (match <= match_)
     return;
   match_ = match;
-  is_probing_ = false;
   check_interval_ms_ = 0;
   check_ms_ = now_ms + options_->heartbeat_ms;
   start_period_if_due(now_ms);
@@ -75,17 +72,24 @@ void member_flow::note_match(uint64_t match, uint64_t now_ms) {
 
 void member_flow::note_answer(uint64_t rejected, uint64_t now_ms) {
   // A member that is back need not wait for the next check.
-  if (now_ms - std::exchange(heard_ms_, now_ms) >= options_->election_timeout_ms)
+  constexpr uint64_t missed_heartbeats = 4;
+  if (now_ms - std::exchange(heard_ms_, now_ms) >= missed_heartbeats * options_->heartbeat_ms)
     check_ms_ = now_ms;
-  // A later index belongs to a message from before the last restart.
-  if (rejected > match_ && rejected <= sent())
+  if (awaits_fence_) {
+    awaits_fence_ = rejected != fence_;
+  } else if (rejected > match_ && rejected <= sent()) {
     restart();
+    awaits_fence_ = true;
+    ++fence_;
+    check_ms_ = now_ms;
+    check_interval_ms_ = 0;
+  }
 }
 
 void member_flow::restart() {
   in_flight_.clear();
   bytes_ = 0;
-  is_probing_ = true;
+  awaits_fence_ = false;
 }
 
 void member_flow::start_period_if_due(uint64_t now_ms) {

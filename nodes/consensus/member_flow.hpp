@@ -9,11 +9,17 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <optional>
 
 namespace touchline::consensus {
 
 /// What may always be unacknowledged, however slow the member has been.
 inline constexpr size_t min_inflight_bytes = size_t{64} << 10;
+
+/// No log gets this long, so a member rejects a message that follows such an index, and repeats the
+/// index in its answer. That makes the message a fence: all earlier ones have been answered by
+/// then.
+inline constexpr uint64_t first_fence_index = uint64_t{1} << 61;
 
 /// The entries that are on their way to one member, in one term.
 class member_flow {
@@ -43,9 +49,9 @@ public:
   /// Whether a heartbeat is due, which is then taken as sent.
   bool take_heartbeat(uint64_t now_ms);
 
-  /// Whether it is time to ask if the member has everything up to `sent()`. The question follows
-  /// the entries, so a rejection means that some were lost.
-  bool take_check(uint64_t now_ms);
+  /// The index for an empty message that must follow all earlier ones, if one is due. It is either
+  /// `sent()`, whose rejection means that entries were lost, or the fence that follows such a loss.
+  std::optional<uint64_t> take_check(uint64_t now_ms);
 
   /// The member has acknowledged the entries up to `match`.
   void note_match(uint64_t match, uint64_t now_ms);
@@ -68,9 +74,9 @@ private:
   uint64_t match_ = 0;
   std::deque<sent_message> in_flight_;
   size_t bytes_ = 0;
-  /// One entry goes alone until it is acknowledged. Rejections of earlier messages may still
-  /// arrive, and must not cost a whole window each.
-  bool is_probing_ = true;
+  /// After a loss, entries wait for the fence. Each outdated rejection would repeat them otherwise.
+  bool awaits_fence_ = false;
+  uint64_t fence_ = first_fence_index;
 
   uint64_t sent_ms_ = 0;
   uint64_t heard_ms_ = 0;

@@ -54,8 +54,8 @@ void implementation::replicate(effects& out) {
     if (flow == nullptr)
       continue;
     continue_sending(member.id, *flow, false, out);
-    if (flow->take_check(now))
-      send_append(member.id, flow->sent(), {}, false, out);
+    if (const auto index = flow->take_check(now))
+      send_append(member.id, *index, {}, false, out);
   }
 }
 
@@ -88,7 +88,7 @@ void implementation::send_entries(server_id to, member_flow& flow, bool is_hurri
 
 void implementation::send_append(server_id to, uint64_t previous, std::vector<entry> entries,
                                  bool may_overtake, effects& out) {
-  const auto term = previous == 0 ? 0 : log.term_of(previous);
+  const auto term = previous >= first_fence_index ? library.current_term : log.term_of(previous);
   send({to, options.id, library.current_term, append_version,
         append_entries{previous, term, library.commit_index, std::move(entries)}},
        may_overtake, out);

@@ -62,6 +62,21 @@ BOOST_AUTO_TEST_CASE(a_lost_entry_is_sent_again_although_no_other_follows) {
   BOOST_TEST(entries_sent() == 2U);
 }
 
+BOOST_AUTO_TEST_CASE(outdated_rejections_do_not_repeat_an_entry) {
+  group.cut = {{leader, member}};
+  write(1);
+  group.cut = {{member, leader}};
+  group.pass(900);
+  // All answers arrive together, before the member receives anything else.
+  for (const auto& x : std::exchange(group.sent, {}))
+    if (x.from == member)
+      group.carry_out(leader, group.at(leader).receive(encode(x), group.now));
+  group.cut.clear();
+  group.pass(500);
+  BOOST_TEST(is_level());
+  BOOST_TEST(entries_sent() == 1U);
+}
+
 BOOST_AUTO_TEST_CASE(a_member_that_is_back_catches_up_with_the_next_heartbeat) {
   group.silent = {member};
   write(100);

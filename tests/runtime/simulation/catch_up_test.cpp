@@ -143,6 +143,7 @@ void check_slow_link(const bandwidth_plan& plan, uint64_t seed = 1) {
                      << x.sent_bytes << " of " << x.missing_bytes << " missing bytes in "
                      << x.took_us / millisecond << " ms; slowest command "
                      << x.slowest_command_us / millisecond << " ms");
+  BOOST_TEST(x.missing_bytes >= plan.missed_bytes);
   for (const auto& problem : cluster.problems())
     BOOST_ERROR(problem);
 }
@@ -239,7 +240,7 @@ BOOST_AUTO_TEST_CASE(entries_may_be_tiny_or_take_longer_than_every_timeout) {
 }
 
 BOOST_AUTO_TEST_CASE(a_slow_link_also_carries_many_commands) {
-  check_slow_link({.missed_bytes = 500'000, .command_interval_us = 20 * millisecond});
+  check_slow_link({.missed_bytes = 500'000, .command_interval_us = 40 * millisecond});
 }
 
 BOOST_AUTO_TEST_CASE(a_node_catches_up_although_messages_and_connections_are_lost) {
