@@ -176,6 +176,9 @@ int lmdb_environment::commit(write_transaction& txn) noexcept {
 }
 
 void lmdb_environment::watch_data_file() {
+  // The views may be removed at any time.
+  if (directory_.path().filename() == views_folder)
+    return;
   int fd = -1;
   mdb_env_get_fd(env_, &fd);
   files_.watch(directory_.data_file(), fd);

@@ -2,6 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "storage/data_directory.hpp"
 #include "tests/support/storage/fixtures.hpp"
 
 #include <array>
@@ -86,6 +87,13 @@ BOOST_FIXTURE_TEST_CASE(a_compacted_file_is_watched_too, store_with_one_record) 
   value_of(add_record(2));
   fs::remove(data / "data.mdb");
   BOOST_TEST(outcome_name(add_record(3)) == "files_lost");
+}
+
+BOOST_AUTO_TEST_CASE(the_views_can_be_removed_while_they_are_written) {
+  const temporary_folder folder;
+  const auto views = open_store(folder.path() / views_folder);
+  value_of(remove_working_copies(folder.path()));
+  BOOST_TEST(outcome_name(commit(*views, record_batch("team/a", 1, "record"))) == "done");
 }
 
 BOOST_AUTO_TEST_CASE(a_file_that_is_overwritten_with_an_older_copy_is_damaged) {
