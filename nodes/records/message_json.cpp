@@ -84,7 +84,12 @@ json body_of(const answer& reply, const message_info& info) {
     return nullptr;
   std::unique_ptr<google::protobuf::Message> body{
     google::protobuf::MessageFactory::generated_factory()->GetPrototype(type)->New()};
-  return body->ParseFromString(reply.body) ? to_json(*body) : json{};
+  if (!body->ParseFromString(reply.body))
+    return nullptr;
+  // `to_json` leaves out fields that are zero, and "{}" would look like no reply at all.
+  if (reply.body.empty() && info.mode != message_mode::read)
+    return json::parse(message_json(*body));
+  return to_json(*body);
 }
 
 } // namespace touchline::nodes

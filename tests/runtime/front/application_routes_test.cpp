@@ -71,7 +71,7 @@ route_result echo(const route_request& request, query_context&) {
 }
 
 void run_until_stopped(const query_context& query) {
-  eventually([&query] { return query.stop().stop_requested(); });
+  std::ignore = eventually([&query] { return query.stop().stop_requested(); });
 }
 
 /// Exceeds its time limit: in the function, or with `chunks` in the second chunk.
