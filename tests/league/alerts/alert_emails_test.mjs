@@ -22,13 +22,6 @@ async function damagedServer(t, command) {
   return server;
 }
 
-async function failToWrite(server) {
-  const season = `${process.env.TOUCHLINE_SOURCE_DIR}/data/2022-23/en.1.json`;
-  const writer = server.spawn(program, ['season', 'replay', season, '--config', server.config]);
-  await server.until(() => server.log.includes('paused until the disk has free space'), 'a write fails');
-  writer.kill('SIGKILL');
-}
-
 async function failToStart(server, times) {
   for (let i = 0; i < times; ++i) assert.equal(await server.launch().ended, 1);
 }
@@ -69,7 +62,7 @@ describe('alert emails', { concurrency: 4 }, () => {
       assert.match((await server.untilEmail('The disk is nearly full')).text, /\d MiB of 96 MiB free/);
       assert.deepEqual(server.emailsWith(fullDisk), []);
       server.fillDisk();
-      await failToWrite(server);
+      await server.failToWrite();
       assert.match((await server.untilEmail(fullDisk)).text, /disk\/data[^]*What to do: Free some space/);
       server.freeDisk();
       await server.untilEmail(`Resolved: ${fullDisk}`);

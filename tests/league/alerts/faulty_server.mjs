@@ -85,6 +85,14 @@ export class FaultyServer {
     }
   }
 
+  /** Writes until the full disk refuses. */
+  async failToWrite() {
+    const season = `${process.env.TOUCHLINE_SOURCE_DIR}/data/2022-23/en.1.json`;
+    const writer = this.spawn(program, ['season', 'replay', season, '--config', this.config]);
+    await this.until(() => this.log.includes('paused until the disk has free space'), 'a write fails');
+    writer.kill('SIGKILL');
+  }
+
   freeDisk() {
     fs.rmSync(this.file('disk/filler'));
   }

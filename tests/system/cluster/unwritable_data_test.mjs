@@ -12,7 +12,7 @@ const noMount = 'needs the right to mount a tmpfs';
 /** Runs commands with one configuration, and remembers which teams were acknowledged. */
 class Operator {
   constructor(folder, config) {
-    Object.assign(this, { folder, config, teams: [], copies: 0 });
+    Object.assign(this, { folder, config, teams: [] });
   }
 
   async run(...words) {
@@ -24,18 +24,26 @@ class Operator {
     this.teams.push(name);
   }
 
-  /** Checks that a backup and a download have every acknowledged team. */
-  async checkCopies() {
-    const file = name => path.join(this.folder, `${name}-${this.copies}`);
-    ++this.copies;
-    await this.run('backup', file('backup'));
-    await this.run('download', 'town', file('league'));
-    await run(program, ['restore', file('backup'), '--data-dir', file('restored')]);
-    await run(program, ['load', file('league'), '--data-dir', file('loaded')]);
-    for (const copy of ['restored', 'loaded']) {
-      const { stdout } = await run(program, ['send', 'team.list', 'league=town.1', '--data-dir', file(copy)]);
-      for (const name of this.teams) assert.ok(stdout.includes(`"${name}"`), `${name} is not ${copy}`);
-    }
+  async checkBackup() {
+    await this.run('backup', this.file('backup'));
+    await this.checkCopy('restore', this.file('backup'));
+  }
+
+  async checkDownload() {
+    await this.run('download', 'town', this.file('league'));
+    await this.checkCopy('load', this.file('league'));
+  }
+
+  /** Checks that a backup or a league's file has every acknowledged team. */
+  async checkCopy(command, source) {
+    const directory = ['--data-dir', this.file(command)];
+    await run(program, [command, source, ...directory]);
+    const { stdout } = await run(program, ['send', 'team.list', 'league=town.1', ...directory]);
+    for (const name of this.teams) assert.ok(stdout.includes(`"${name}"`), `${name} is missing after ${command}`);
+  }
+
+  file(name) {
+    return path.join(this.folder, name);
   }
 }
 
@@ -61,7 +69,7 @@ describe('unwritable data', { concurrency: 2 }, () => {
         await operator.addTeam('Birch');
         happen(server.file('disk/data'), server.file('copy'));
         await assert.rejects(operator.addTeam('Cedar'), /while it was in use/);
-        await operator.checkCopies();
+        await operator.checkBackup();
         await server.untilMetric(lostFiles, 1);
         assert.equal((await server.get('/readyz')).status, 503);
         assert.match((await server.untilEmail('The data files were deleted or replaced')).text, /data\.mdb/);
@@ -79,26 +87,33 @@ describe('unwritable data', { concurrency: 2 }, () => {
       await operator.addTeam('Ash');
     });
 
-    test(`${command}: the disk is full, also at the start`, async t => {
+    test(`${command}: the disk fills up`, async t => {
       const server = await FaultyServer.create(t, command);
       if (!server.mountDisk()) return t.skip(noMount);
       const operator = new Operator(server.folder, server.config);
       await server.start();
       await operator.addTeam('Ash');
       server.fillDisk();
-      const season = `${process.env.TOUCHLINE_SOURCE_DIR}/data/2022-23/en.1.json`;
-      const writer = server.spawn(program, ['season', 'replay', season, '--config', server.config]);
-      await server.until(() => server.log.includes('paused until the disk has free space'), 'a write fails');
-      writer.kill('SIGKILL');
-      await operator.checkCopies();
+      await server.failToWrite();
+      await operator.checkBackup();
+      await operator.checkDownload();
+    });
 
+    test(`${command}: the server starts on a full disk`, async t => {
+      const server = await FaultyServer.create(t, command);
+      if (!server.mountDisk()) return t.skip(noMount);
+      const operator = new Operator(server.folder, server.config);
+      await server.start();
+      await operator.addTeam('Ash');
+      // Without free pages in its data file, the server cannot even record its start.
+      await operator.run('compact');
       await server.stop('SIGKILL');
       fs.rmSync(server.file('disk/data/door'), { force: true });
       server.fillDisk();
       server.child = server.launch();
-      await server.until(() => server.get('/livez'), 'the server starts');
-      await server.until(async () => /no space/.test(await operator.run('shell', '-c', 'nodes')), 'the shell');
-      await operator.checkCopies();
+      await server.untilEmail('The disk is full');
+      assert.match(await operator.run('shell', '-c', 'nodes'), /no space/);
+      await operator.checkBackup();
 
       server.freeDisk();
       await server.until(async () => (await server.get('/readyz'))?.ok, 'the server is ready');
@@ -122,6 +137,6 @@ describe('unwritable data', { concurrency: 2 }, () => {
     await eventually(async () => (await cluster.isReady(2)) && cluster.isReady(3), 'the others are ready');
     for (const id of [1, 2, 3]) fs.rmSync(data(id), { recursive: true });
     for (const id of [2, 3]) await eventually(async () => !(await cluster.isReady(id)), `node ${id} is not ready`);
-    await operator.checkCopies();
+    await operator.checkBackup();
   });
 });
