@@ -31,9 +31,16 @@ std::vector<cluster::NodeStatus> connected_statuses(cluster_access& access) {
 }
 
 /// A node that has just started may still be connecting.
-bool lacks_link(const cluster::NodeStatus& from, const cluster::NodeStatus& to) {
-  return &from != &to && std::cmp_greater(from.uptime_ms(), cluster::broken_link_ms)
-         && std::ranges::count(from.connected(), to.node().id()) == 0;
+bool lacks_link(const cluster::NodeStatus& from, uint32_t to) {
+  return from.node().id() != to && std::cmp_greater(from.uptime_ms(), cluster::broken_link_ms)
+         && std::ranges::count(from.connected(), to) == 0;
+}
+
+cluster::Trouble missing_link(uint32_t node, uint32_t other) {
+  return cluster::make_trouble(cluster::broken_link_trouble, node,
+                               "node " + std::to_string(std::min(node, other)) + " and node "
+                                 + std::to_string(std::max(node, other))
+                                 + " are both running, but are not connected");
 }
 
 } // namespace
@@ -42,15 +49,26 @@ std::vector<cluster::NodeStatus> with_cut_off_nodes(cluster_access& access,
                                                     std::vector<cluster::NodeStatus> found) {
   const auto id_of = [](const cluster::NodeStatus& x) { return x.node().id(); };
   const auto is_found = [&](uint32_t id) { return std::ranges::count(found, id, id_of) > 0; };
-  if (!std::ranges::all_of(access.connected(), is_found))
+  const auto running = access.connected();
+  if (!std::ranges::all_of(running, is_found))
     for (auto& x : connected_statuses(access))
       if (!is_found(id_of(x)))
         found.push_back(std::move(x));
   std::ranges::sort(found, {}, id_of);
-  for (auto& one : found)
-    for (const auto& other : found)
-      if (lacks_link(one, other) && lacks_link(other, one))
-        *one.add_trouble() = cluster::broken_link(id_of(one), id_of(other), 0);
+  for (auto& node : found)
+    for (const auto id : running) {
+      // A node that is cut off may be unable to check this program's token, and gives no status.
+      const auto other = std::ranges::find(found, id, id_of);
+      const auto is_reported = std::ranges::any_of(node.trouble(), [id](const auto& x) {
+        return x.kind() == cluster::broken_link_trouble && x.subject() == std::to_string(id);
+      });
+      if (is_reported || !lacks_link(node, id)
+          || (other != found.end() && !lacks_link(*other, id_of(node))))
+        continue;
+      *node.add_trouble() = missing_link(id_of(node), id);
+      if (other == found.end())
+        *node.add_trouble() = missing_link(id, id_of(node));
+    }
   return found;
 }
 

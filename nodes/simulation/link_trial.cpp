@@ -19,6 +19,10 @@ public:
   link_trial(simulated_cluster& cluster, workload& played) : cluster_{cluster}, played_{played} {}
 
   int64_t run() {
+    // A connection keeps its messages in order. One that is overtaken would wait for redelivery.
+    link_quality ordered;
+    ordered.min_delay_us = ordered.max_delay_us = cluster_.chance().between(50, 20 * millisecond);
+    cluster_.network().set_quality(ordered);
     // Nodes use a relay only after it has been connected for a while.
     cluster_.run_for(healing_us);
     played_.begin();

@@ -142,9 +142,6 @@ void client_actor::went(const peer_down& x) {
   watch_links();
   led_for_.erase(x.who.node);
   note_leaders();
-  for (auto& leader : leaders_)
-    if (leader.node == x.who.node)
-      leader.node = 0;
   route();
 }
 

@@ -1,13 +1,15 @@
 // Three real nodes and a fourth that is only a gateway, while links between them are broken.
 import assert from 'node:assert/strict';
-import { after, before, test } from 'node:test';
+import { after, afterEach, before, test } from 'node:test';
 import { eventually } from '../../../support/cluster/real_cluster.mjs';
 import { FaultyCluster } from './faulty_cluster.mjs';
 
 const gateway = 4;
 const cluster = new FaultyCluster({
   name: 'links',
-  edit: text => text.replace(`id = ${gateway},`, `id = ${gateway},\n      roles = ["front"],`)
+  // Each new connection blocks the test's proxies while they look for its owner.
+  edit: text =>
+    text.replace(`id = ${gateway},`, `id = ${gateway},\n      roles = ["front"],`).replace(/reconnect-max.*/u, '')
 });
 let leagues = 0;
 
@@ -26,9 +28,12 @@ async function request(id, path, body) {
 function checkService() {
   const check = async id => {
     const key = `league-${++leagues}`;
-    const created = await request(id, `/v1/leagues/${key}/teams`, { team: 'ash', name: 'Ash' });
+    const teams = ['ash', 'birch'].map(team => ({ team, name: team }));
+    const season = { league_name: key, teams, start: '2026-09-05', end: '2027-05-01' };
+    const fixtures = [{ home: 'ash', away: 'birch', date: '2026-09-05', time: '10:00' }];
+    const created = await request(id, `/v1/leagues/${key}/seasons/2026-27/fixtures`, { ...season, fixtures });
     assert.ok(created.status < 300, `node ${id}: ${created.text}`);
-    const listed = await request(id, '/v1/leagues');
+    const listed = await request(id, `/v1/leagues?pyramid=${key}`);
     assert.ok(listed.text.includes(`"${key}"`), `node ${id}: ${listed.text}`);
   };
   return Promise.all(cluster.ids.flatMap(id => [id, id, id, id]).map(check));
@@ -49,6 +54,7 @@ before(async () => {
   await cluster.account('op', 'operator', 'correct horse');
   await cluster.actAs('op', 'correct horse');
 });
+afterEach(repair);
 after(() => cluster.stop());
 
 const faults = {
@@ -67,19 +73,19 @@ for (const [name, faultOf] of Object.entries(faults))
     }, 'the link is named');
     const relay = await linkMetric('relay', from, to);
     const [low, high] = [from, to].sort();
-    assert.equal(text, `the link between node ${low} and node ${high} is broken, so node ${relay} relays their traffic`);
+    assert.equal(
+      text,
+      `the link between node ${low} and node ${high} is broken, so node ${relay} relays their traffic`
+    );
     assert.equal(await linkMetric('up', from, to), 0);
     await checkService();
-    await repair();
   });
 
 test('a gateway that is cut off is not ready, and its links are named', async () => {
   for (const id of [1, 2, 3]) cluster.breakLink(gateway, id, true);
   await eventually(async () => !(await cluster.isReady(gateway)), 'the gateway is not ready');
-  assert.deepEqual(
-    brokenLinksOf((await nodes()).find(x => x.node === gateway)),
-    [1, 2, 3].map(id => `the link between node ${id} and node 4 is broken, and no node relays their traffic`)
-  );
+  for (const node of (await nodes()).filter(x => x.node !== gateway))
+    assert.deepEqual(brokenLinksOf(node), [`node ${node.node} and node 4 are both running, but are not connected`]);
   assert.ok(await cluster.isReady(1));
   await repair();
   await eventually(() => cluster.isReady(gateway), 'the gateway is ready');
