@@ -10,10 +10,9 @@ std::string deadline_id(int64_t deadline_ms) {
   return std::string{deadline_prefix} + std::to_string(deadline_ms);
 }
 
-std::string timer_id(int64_t deadline_ms, std::string_view address, int64_t now_ms) {
+std::string timer_id(int64_t deadline_ms, std::string_view address, uint64_t position) {
   return deadline_id(deadline_ms) + '/'
-         + std::to_string(
-           XXH3_64bits_withSeed(address.data(), address.size(), static_cast<uint64_t>(now_ms)));
+         + std::to_string(XXH3_64bits_withSeed(address.data(), address.size(), position));
 }
 
 int64_t deadline_of_flow(std::string_view correlation) {
