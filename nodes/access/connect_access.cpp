@@ -402,6 +402,16 @@ public:
     return desk_->ask_partition(partition, question);
   }
 
+  /// How far this program's clock is behind those of the nodes; 0 if it is not.
+  int64_t clock_lag_ms() {
+    int64_t lag_ms = 0;
+    const caf::scoped_actor self{*system_};
+    self->request(client_, std::chrono::seconds{1}, cluster::connected_query{})
+      .receive([&](const cluster::connected_nodes& x) { lag_ms = x.ahead_ms; },
+               [](const caf::error&) {});
+    return lag_ms;
+  }
+
 private:
   tl::expected<cluster::Authority, refusal> use(const cluster::use_credentials& whose) {
     return desk_->use(whose).map(
@@ -575,8 +585,10 @@ tl::expected<void, refusal> act_as_owner(cluster_access& access,
   auto key = told ? *told : identity_key::open(data_directory);
   if (!key)
     return tl::unexpected{key.error()};
-  auto mint = [key = *key] {
-    auto now = actors::system_clock().now_ms();
+  // The session expires by the cluster's time.
+  auto* connected = dynamic_cast<connected_access*>(&access);
+  auto mint = [key = *key, lag_ms = connected ? connected->clock_lag_ms() : 0] {
+    auto now = actors::system_clock().now_ms() + lag_ms;
     const certificate_holder owner{"owner-of-the-data-directory", OPERATOR};
     return cluster::sign_session(key, owner, now + cluster::session_ms).token();
   };

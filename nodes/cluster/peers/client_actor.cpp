@@ -67,6 +67,7 @@ caf::behavior client_actor::make_behavior() {
           },
           [this](connected_query) {
             connected_nodes out;
+            out.ahead_ms = ahead_ms_;
             for (auto& [node, connection] : connected_)
               out.nodes.push_back(node);
             return out;
@@ -147,6 +148,7 @@ void client_actor::went(const peer_down& x) {
 
 void client_actor::learn(const news_input& x) {
   const auto& news = x.news;
+  ahead_ms_ = std::max(ahead_ms_, news.time_ms() - actors::system_clock().now_ms());
   if (news.has_map() && news.map().version() > map_version_) {
     map_version_ = news.map().version();
     std::vector<node_address> nodes;

@@ -49,6 +49,8 @@ struct connected_query {};
 
 struct connected_nodes {
   std::vector<uint32_t> nodes;
+  /// The most by which the clock of a node has been ahead of this program's.
+  int64_t ahead_ms = 0;
 };
 
 /// The actor of a program's connections to a cluster: owns them as a node's actor does.
@@ -108,6 +110,7 @@ private:
   std::shared_ptr<leader_watch> led_;
   /// By node: the partitions that have a leader as far as it sees.
   std::map<uint32_t, std::set<uint32_t>> led_for_;
+  int64_t ahead_ms_ = 0;
   uint64_t map_version_ = 0;
   /// Of that map.
   std::vector<uint32_t> nodes_;

@@ -114,10 +114,11 @@ describe('a wrong clock', { concurrency: 3 }, () => {
   test("a command gets the cluster's time, not its sender's", async t => {
     const cluster = await open(t, 1);
     for (const error of [-day, day]) {
+      const team = error < 0 ? 'behind' : 'ahead';
       cluster.shift(error, [2]);
-      cluster.operate(['send', 'team.create', 'league=town.1', `team=t${error}`, `name=T${error}`, '--id', `id${error}`], 2);
-      const [record] = cluster.operate(['history', `team/town/t${error}`]).split('\n').filter(Boolean).map(x => JSON.parse(x));
-      assert.ok(Math.abs(record.cause.time_ms - Date.now()) < hour * 1000, JSON.stringify(record));
+      cluster.operate(['send', 'team.create', 'league=town.1', `team=${team}`, `name=${team}`, '--id', team], 2);
+      const [record] = cluster.operate(['history', `team/town/${team}`]).split('\n').filter(Boolean).map(x => JSON.parse(x));
+      assert.ok(Math.abs(record.time_ms - Date.now()) < hour * 1000, JSON.stringify(record));
     }
   });
 
