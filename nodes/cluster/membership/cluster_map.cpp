@@ -356,6 +356,28 @@ zone_layout zones_in_use(const ClusterMap& map) {
   return can_use_zones(map) ? declared_zones(map) : zone_layout{};
 }
 
+tl::expected<ClusterMap, refusal> with_finished_upgrade(ClusterMap map, const Node& newest) {
+  const auto revision = revision_of_version(newest.version());
+  for (const auto& node : map.node()) {
+    if (revision_of_version(node.version()) < revision)
+      return tl::unexpected<refusal>{
+        {CONFLICT, fmt::format("Node {} runs version {}. Upgrade it to {} first, or remove it.",
+                               node.id(), node.version(), newest.version())}};
+    if (node.runtime_revision() < newest.runtime_revision())
+      return tl::unexpected<refusal>{
+        {CONFLICT, fmt::format("Node {} runs a program that was built with an older Touchline "
+                               "release. Upgrade it first, or remove it.",
+                               node.id())}};
+  }
+  if (map.revision() >= revision && map.runtime_revision() >= newest.runtime_revision())
+    return map;
+  use_revisions_of(map, newest);
+  map.set_upgraded(true);
+  map.set_version(map.version() + 1);
+  place(map);
+  return map;
+}
+
 tl::expected<ClusterMap, refusal> with_purge(ClusterMap map, uint64_t key, int64_t now_ms) {
   if (!has_archive(finished_revision(map)))
     return tl::unexpected{needs_finished_upgrade("erasure")};

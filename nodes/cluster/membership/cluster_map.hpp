@@ -59,6 +59,10 @@ bool can_use_zones(const ClusterMap& map);
 /// The zones by which replicas are placed.
 zone_layout zones_in_use(const ClusterMap& map);
 
+/// The map with the revisions of `newest` switched on. CONFLICT while a node has an older one;
+/// unchanged when it was done before.
+tl::expected<ClusterMap, refusal> with_finished_upgrade(ClusterMap map, const Node& newest);
+
 /// The servers that should be members of a partition's group, the leader first.
 std::vector<consensus::server_id> servers_of(const ClusterMap& map, uint32_t partition);
 

@@ -23,7 +23,7 @@ storage::result<void> found_directory(storage::store& store, std::uint32_t node,
   describe_program(self);
   const auto server = consensus::server_id_of(node, self.incarnation());
   auto map = newborn_map({}, 1, partitions, self, key.bytes());
-  update_schema(map);
+  update_schema(map, revisions_in_use(map));
   storage::write_batch batch;
   put_directory_owner(batch);
   put_directory_revisions(batch, revisions_in_use(map));

@@ -2,11 +2,8 @@
 
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/revision.hpp"
-#include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/schema.hpp"
 #include "nodes/telemetry/program_version.hpp"
-
-#include <fmt/format.h>
 
 #include <algorithm>
 
@@ -88,28 +85,6 @@ std::optional<std::string> features_awaiting_upgrade(revision_pair in_use) {
   if (in_use.runtime < current_runtime_revision)
     return "features of the new Touchline release";
   return std::nullopt;
-}
-
-tl::expected<ClusterMap, refusal> with_finished_upgrade(ClusterMap map, const Node& newest) {
-  const auto revision = revision_of_version(newest.version());
-  for (const auto& node : map.node()) {
-    if (revision_of_version(node.version()) < revision)
-      return tl::unexpected<refusal>{
-        {CONFLICT, fmt::format("Node {} runs version {}. Upgrade it to {} first, or remove it.",
-                               node.id(), node.version(), newest.version())}};
-    if (node.runtime_revision() < newest.runtime_revision())
-      return tl::unexpected<refusal>{
-        {CONFLICT, fmt::format("Node {} runs a program that was built with an older Touchline "
-                               "release. Upgrade it first, or remove it.",
-                               node.id())}};
-  }
-  if (map.revision() >= revision && map.runtime_revision() >= newest.runtime_revision())
-    return map;
-  use_revisions_of(map, newest);
-  map.set_upgraded(true);
-  map.set_version(map.version() + 1);
-  place(map);
-  return map;
 }
 
 } // namespace touchline::cluster

@@ -1,11 +1,8 @@
-// The revisions that a cluster uses, and how an upgrade raises them (docs/adr/0052-revisions.md).
+// The revisions that a cluster uses (docs/adr/0052-revisions.md).
 #pragma once
 
-#include "messages/runtime/error.hpp"
 #include "messages/runtime/revision_pair.hpp"
 #include "nodes/cluster/cluster.pb.h"
-
-#include <tl/expected.hpp>
 
 #include <cstdint>
 #include <optional>
@@ -41,9 +38,5 @@ bool has_archive(uint32_t revision);
 /// What this program has beyond `in_use`, as "features of version 1.1.0"; nothing if it has no
 /// more.
 std::optional<std::string> features_awaiting_upgrade(revision_pair in_use);
-
-/// The map with the revisions of `newest` switched on. CONFLICT while a node has an older one;
-/// unchanged when it was done before.
-tl::expected<ClusterMap, refusal> with_finished_upgrade(ClusterMap map, const Node& newest);
 
 } // namespace touchline::cluster

@@ -1,6 +1,7 @@
 // node_actor: founds a cluster, joins one, and stops after its removal.
 #include "nodes/cluster/membership/node_actor.hpp"
 
+#include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/cluster/membership/schema.hpp"
 #include "storage/writer.hpp"
 
@@ -93,7 +94,7 @@ void node_actor::found_cluster() {
   auto map = newborn_map(environment_->cluster, environment_->replication, environment_->partitions,
                          self, environment_->identity_key);
   if (environment_->keeps_schema)
-    update_schema(map);
+    update_schema(map, revisions_in_use(map));
   storage::write_batch batch;
   batch.put_snapshot(map_address, map.version(), map.SerializeAsString());
   for (uint32_t i = 0; i < environment_->partitions; ++i)

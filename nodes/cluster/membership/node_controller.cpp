@@ -91,7 +91,7 @@ caf::result<Reply> node_actor::change_map(tl::expected<ClusterMap, refusal> next
   if (!replica)
     return failed(UNAVAILABLE, "This node is no longer the leader of partition 0. Try again.");
   if (environment_->keeps_schema)
-    update_schema(*next);
+    update_schema(*next, revisions_in_use(*next));
   storage::write_batch batch;
   batch.put_snapshot(map_address, next->version(), next->SerializeAsString());
   proposed_version_ = next->version();
@@ -109,7 +109,7 @@ void node_actor::keep_schema() {
       || is_changing_map())
     return;
   auto next = map_;
-  if (!update_schema(next)) {
+  if (!update_schema(next, revisions_in_use(next))) {
     schema_kept_version_ = map_.version();
     return;
   }

@@ -3,8 +3,6 @@
 #include "actors/runtime/entities/entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/revision.hpp"
-#include "nodes/cluster/membership/cluster_map.hpp"
-#include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/telemetry/program_version.hpp"
 #include "storage/archive/compression.hpp"
 #include "storage/limits.hpp"
@@ -312,11 +310,10 @@ std::string breaking_changes_text(const schema_changes& changes, std::string_vie
                               : "");
 }
 
-bool update_schema(ClusterMap& map) {
+bool update_schema(ClusterMap& map, revision_pair in_use) {
   if (!std::ranges::all_of(map.node(),
                            [](const Node& x) { return x.version() == nodes::program_version(); }))
     return false;
-  const auto in_use = revisions_in_use(map);
   const auto has_everything = in_use.includes(current_revisions());
   if (has_everything && is_own_schema(map.schema()))
     return false;

@@ -49,8 +49,8 @@ refused_parts parts_refused_at(revision_pair in_use, std::string_view stored);
 /// The refusal of a program with breaking changes. `holder` is "the cluster" or a backup.
 std::string breaking_changes_text(const schema_changes& changes, std::string_view holder);
 
-/// Puts this program's fields into the map, if every node runs this version. True if that has
-/// changed the map. It does not raise the map's version.
-bool update_schema(ClusterMap& map);
+/// Puts this program's fields at `in_use` into the map, if every node runs this version. True if
+/// that has changed the map. It does not raise the map's version.
+bool update_schema(ClusterMap& map, revision_pair in_use);
 
 } // namespace touchline::cluster

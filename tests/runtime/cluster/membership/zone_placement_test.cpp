@@ -1,7 +1,6 @@
 // Where replicas and leaders are placed in clusters with and without zones.
 #include <boost/test/unit_test.hpp>
 
-#include "nodes/cluster/membership/map_revisions.hpp"
 #include "tests/runtime/cluster/membership/zoned_map.hpp"
 
 #include <algorithm>
