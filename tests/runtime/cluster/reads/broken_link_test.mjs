@@ -84,7 +84,11 @@ for (const [name, faultOf] of Object.entries(faults))
 test('a gateway that is cut off is not ready, and its links are named', async () => {
   for (const id of [1, 2, 3]) cluster.breakLink(gateway, id, true);
   await eventually(async () => !(await cluster.isReady(gateway)), 'the gateway is not ready');
-  for (const node of (await nodes()).filter(x => x.node !== gateway))
+  const others = await eventually(async () => {
+    const all = (await nodes()).filter(x => x.node !== gateway);
+    return all.every(x => brokenLinksOf(x).length > 0) && all;
+  }, 'the links are named');
+  for (const node of others)
     assert.deepEqual(brokenLinksOf(node), [`node ${node.node} and node 4 are both running, but are not connected`]);
   assert.ok(await cluster.isReady(1));
   await repair();
