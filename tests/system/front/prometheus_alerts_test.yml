@@ -157,6 +157,21 @@ tests:
               summary: "A certificate of one has expired or will expire within two weeks."
               description: "Run `touchline nodes` to see which file is affected. Replace it and send SIGHUP to the node. See docs/operator/monitoring.md#certificateexpires"
 
+  - name: lost data files page at once
+    interval: 15s
+    input_series:
+      - series: 'touchline_troubles{instance="one", trouble="data-files-lost"}'
+        values: 0x3 1x8
+    alert_rule_test:
+      - {eval_time: 30s, alertname: DataFilesLost, exp_alerts: []}
+      - eval_time: 1m
+        alertname: DataFilesLost
+        exp_alerts:
+          - exp_labels: {instance: one, trouble: data-files-lost, severity: page}
+            exp_annotations:
+              summary: "The data files of one were deleted or replaced."
+              description: "The node cannot save changes, and may hold the only copy. Do not stop it before you have made a backup. See docs/operator/monitoring.md#datafileslost"
+
   - name: a stalled node pages once however many see it, and a twin at once
     interval: 15s
     input_series:
