@@ -22,6 +22,13 @@ namespace touchline::cluster {
 
 namespace {
 
+content_arrived unanswered(const std::string& cursor) {
+  Reply reply;
+  reply.set_code(static_cast<uint32_t>(UNAVAILABLE));
+  reply.set_text("no response");
+  return {cursor, std::move(reply)};
+}
+
 /// Asks one node for one piece and gives the answer to the replica that wants it.
 void fetch(caf::event_based_actor* self, const caf::actor& peer, const caf::actor& replica,
            uint32_t partition, const ContentQuery& query) {
@@ -35,10 +42,7 @@ void fetch(caf::event_based_actor* self, const caf::actor& peer, const caf::acto
         self->send(replica, content_arrived{cursor, std::move(reply)});
       },
       [self, replica, cursor = query.cursor()](const caf::error&) {
-        Reply reply;
-        reply.set_code(static_cast<uint32_t>(UNAVAILABLE));
-        reply.set_text("no response");
-        self->send(replica, content_arrived{cursor, std::move(reply)});
+        self->send(replica, unanswered(cursor));
       });
 }
 
@@ -68,6 +72,8 @@ void peer_network::ask_content(uint32_t partition, consensus::server_id from, Co
   auto replica = replicas_->at(partition);
   if (peer && replica)
     replica->home_system().spawn(fetch, peer, replica, partition, query);
+  else if (replica)
+    caf::anon_send(replica, unanswered(query.cursor()));
 }
 
 bool peer_network::connected(uint32_t node) const {
@@ -204,6 +210,9 @@ cluster::replica_options replica_options_of(const configuration& config) {
   if (x.limits.journal_bytes > 0)
     out.node_apply_bytes = x.limits.journal_bytes / 2;
   out.piece_bytes = x.limits.chunk_bytes;
+  // A connection reports every request that fails. A piece that is only slow must not be sent
+  // twice.
+  out.ask_again_ms = out.fetch_timeout_ms;
   out.max_kept_entries = x.limits.kept_entries;
   return out;
 }
