@@ -184,8 +184,10 @@ void entity_actor::handler_timed_out(const std::string& why, bool while_loading)
 
 // -- handling -------------------------------------------------------------------------------------
 
-void entity_actor::handle(const header& head, uint32_t number,
+void entity_actor::handle(const header& sent, uint32_t number,
                           const google::protobuf::Message& body) {
+  const auto renamed = with_unused_id(sent, number, body);
+  const auto& head = renamed ? *renamed : sent;
   const log_context flow{head};
   if (auto current = ending_ ? reactivate_if_loaded() : tl::expected<void, refusal>{}; !current)
     return fail(current.error().code, current.error().text.text(), true);
@@ -346,8 +348,10 @@ std::optional<refusal> entity_actor::check_reply_types(const encoded_decision& d
 
 void entity_actor::set_aside(const set_aside_request& request) {
   auto number = number_of_message(request.content);
-  const auto& head = request.content.get_as<header>(0);
+  const auto& sent = request.content.get_as<header>(0);
   const auto& body = *body_of_message(request.content);
+  const auto renamed = with_unused_id(sent, number, body);
+  const auto& head = renamed ? *renamed : sent;
   if (!is_known(head, number, body) && find_timer(number, body) && find_call(head, number, body))
     give_up(head, number, body, request.error, request.attempts);
 }

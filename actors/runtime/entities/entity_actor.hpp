@@ -106,7 +106,7 @@ private:
 
   // -- handling -----------------------------------------------------------------------------------
 
-  void handle(const header& head, uint32_t number, const google::protobuf::Message& body);
+  void handle(const header& sent, uint32_t number, const google::protobuf::Message& body);
   tl::expected<encoded_decision, refusal> decide_cached(const header& head, uint32_t number,
                                                         const google::protobuf::Message& body);
   tl::expected<encoded_decision, refusal> decide(const header& sent, uint32_t number,
@@ -152,6 +152,10 @@ private:
   // -- timers -------------------------------------------------------------------------------------
 
   const DeadlinePassed* as_timer(uint32_t number, const google::protobuf::Message& body) const;
+  /// The header with a new id, if it delivers a timer's deadline whose id has been used. A deadline
+  /// can come again after a wrong clock, and only the timers tell whether one has fired.
+  std::optional<header> with_unused_id(const header& head, uint32_t number,
+                                       const google::protobuf::Message& body);
   /// Sets `fired_`. Responds, and returns false, if it is a deadline at which no timer is due.
   bool find_timer(uint32_t number, const google::protobuf::Message& body);
   void note_fired(const DeadlinePassed& passed, Record& record) const;

@@ -12,10 +12,11 @@ namespace touchline::actors {
 
 namespace {
 
-/// The decision to start a timer again, as an irreversible one.
+/// The decision to start a timer again, as an irreversible one. It moves by 1 ms, because its
+/// deadline is now used.
 encoded_decision as_irreversible(const Timer& timer) {
   encoded_decision out;
-  out.timers.push_back({timer.name(), timer.due_ms(), true});
+  out.timers.push_back({timer.name(), timer.due_ms() + 1, true});
   if (timer.latest_due_ms() != 0)
     out.timer_delays[0] = {timer.latest_due_ms(), delay_of(timer)};
   return out;
@@ -38,6 +39,16 @@ const DeadlinePassed* entity_actor::as_timer(uint32_t number,
   return kind_.has_timers && number == number_of<DeadlinePassed>
            ? dynamic_cast<const DeadlinePassed*>(&body)
            : nullptr;
+}
+
+std::optional<header> entity_actor::with_unused_id(const header& head, uint32_t number,
+                                                   const google::protobuf::Message& body) {
+  const auto* passed = as_timer(number, body);
+  if (!passed || passed->has_timer() || !find_command(head.id).value_or(std::nullopt))
+    return std::nullopt;
+  auto out = head;
+  out.id = out.correlation = head.id + '/' + std::to_string(position_);
+  return out;
 }
 
 bool entity_actor::find_timer(uint32_t number, const google::protobuf::Message& body) {

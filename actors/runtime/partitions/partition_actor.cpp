@@ -742,10 +742,8 @@ void partition_actor::tell_deadlines() {
     header head;
     head.to = address;
     const auto* kind = environment_.entities->kinds->find(kind_of(address));
-    head.id = kind && kind->has_timers
-                ? timer_id(due->deadline_ms, address,
-                           environment_.entities->store->last_position(address).value_or(0))
-                : deadline_id(due->deadline_ms);
+    head.id = kind && kind->has_timers ? timer_id(due->deadline_ms, address)
+                                       : deadline_id(due->deadline_ms);
     head.correlation = head.id;
     head.time_ms = now.now_ms;
     head.resumed_ms = std::min(opened_ms_, now.now_ms - (now_ms() - opened_steady_ms_));

@@ -10,9 +10,9 @@ std::string deadline_id(int64_t deadline_ms) {
   return std::string{deadline_prefix} + std::to_string(deadline_ms);
 }
 
-std::string timer_id(int64_t deadline_ms, std::string_view address, uint64_t position) {
+std::string timer_id(int64_t deadline_ms, std::string_view address) {
   return deadline_id(deadline_ms) + '/'
-         + std::to_string(XXH3_64bits_withSeed(address.data(), address.size(), position));
+         + std::to_string(XXH3_64bits(address.data(), address.size()));
 }
 
 int64_t deadline_of_flow(std::string_view correlation) {

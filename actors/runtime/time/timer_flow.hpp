@@ -1,4 +1,5 @@
-// The id of the command that delivers a deadline. It also names the flow that follows.
+// The id of the command that delivers a deadline. It also names the flow that follows. It is the
+// same for each delivery, so that a handler that crashes its node is recognised.
 #pragma once
 
 #include <cstdint>
@@ -9,12 +10,11 @@ namespace touchline::actors {
 
 inline constexpr std::string_view deadline_prefix = "deadline/";
 
-/// For an entity without named timers. It is the same each time, so that it takes effect once.
+/// For an entity without named timers.
 std::string deadline_id(int64_t deadline_ms);
 
-/// For an entity with named timers, whose last record is at `position`. The position is part of the
-/// id, because a wrong clock can have used up a deadline that comes again.
-std::string timer_id(int64_t deadline_ms, std::string_view address, uint64_t position);
+/// For an entity with named timers. Those of many entities can be due at the same time.
+std::string timer_id(int64_t deadline_ms, std::string_view address);
 
 /// The deadline that began the flow with this id; 0 if a command began it.
 int64_t deadline_of_flow(std::string_view correlation);

@@ -1,8 +1,8 @@
 // The named timers of one entity. Records change them, and snapshots keep them.
 //
-// The partition knows one deadline for each entity, and delivers it until the entity has moved it.
-// Releases before 0.5.0 make the command's id of that time alone. An id takes effect once, so for
-// them timers that are due together get successive deadlines.
+// The partition knows one deadline for each entity and delivers it as a command whose id is made
+// of that time. Timers that are due together get successive deadlines, because releases before
+// 0.5.0 ignore an id that has been used.
 #pragma once
 
 #include "messages/runtime/record.pb.h"
