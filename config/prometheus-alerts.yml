@@ -18,7 +18,7 @@ groups:
           description: "A majority of its replicas are down or cannot reach each other. Run `touchline partitions`. See docs/operator/monitoring.md#partitionwithoutleader"
       - alert: LinkBroken
         # Only while the node at the other end reports metrics too.
-        expr: touchline_link_up == 0 and on (job, to) label_replace(touchline_link_up, "to", "$1", "from", "(.*)")
+        expr: touchline_link_up == 0 and on (job, to) label_replace(max by (job, from) (touchline_link_up), "to", "$1", "from", "(.*)")
         for: 30s
         labels: {severity: ticket}
         annotations:
