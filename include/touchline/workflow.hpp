@@ -230,9 +230,8 @@ private:
   }
 
   static task<> end_of(actors::step_result sleep) {
-    return detail::polled_task<void>([step = std::move(sleep)] {
-      return *step ? std::optional{std::monostate{}} : std::nullopt;
-    });
+    return detail::polled_task<void>(
+      [step = std::move(sleep)] { return *step ? std::optional{std::monostate{}} : std::nullopt; });
   }
 
   template <size_t... Index, class... T>

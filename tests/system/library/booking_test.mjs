@@ -244,7 +244,7 @@ describe('the booking example', { skip }, () => {
     const refusals = [];
     let started = 0;
     let paid = 0;
-    let isLoading = true;
+    const ending = new AbortController();
     async function expectStage(stage, method, target, body) {
       const answer = await ask(method, `bookings/${target}`, body, service);
       if (answer.stage !== stage) refusals.push({ target, answer });
@@ -257,7 +257,7 @@ describe('the booking example', { skip }, () => {
     }
     async function load() {
       let previous;
-      while (isLoading) {
+      while (!ending.signal.aborted) {
         const name = `upgrade-${++started}`;
         const staysOpen = started % 5 === 0;
         await holdOne(name);
@@ -304,7 +304,7 @@ describe('the booking example', { skip }, () => {
       assert.equal(await newestStep(), '2');
       await finish(third, '3');
     } finally {
-      isLoading = false;
+      ending.abort();
       await loading;
     }
     for (const name of held) await payOne(name);
