@@ -384,6 +384,7 @@ declare namespace Api {
         leader_zone: string;
         nodes: {
             address: string;
+            catching_up: boolean;
             connected: number[];
             counters: {
                 [key: string]: number;
@@ -420,6 +421,7 @@ declare namespace Api {
             zone: string;
         }[];
         not_reached: {
+            catching_up: boolean;
             node: number;
             troubles: {
                 kind: string;

@@ -4,6 +4,7 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/record.pb.h"
 #include "nodes/cluster/reads/log_follower.hpp"
+#include "nodes/cluster/reads/paced_tail.hpp"
 #include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/views/view_place.hpp"
@@ -242,9 +243,9 @@ void view_keeper::implementation::start_following(const cluster::log_cursors& fr
   auto kinds = index_.kinds();
   for (const auto& x : watchers_)
     kinds.insert(x.first.begin(), x.first.end());
-  follower_.emplace([this](const cluster::TailQuery& query) { return access_.tail(query); },
-                    cluster::log_filter{.kinds = {kinds.begin(), kinds.end()}, .digests = true},
-                    from);
+  follower_.emplace(
+    cluster::paced_tail{[this](const cluster::TailQuery& query) { return access_.tail(query); }},
+    cluster::log_filter{.kinds = {kinds.begin(), kinds.end()}, .digests = true}, from);
 }
 
 /// Returns the partitions whose records have all been noted.

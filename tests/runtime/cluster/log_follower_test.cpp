@@ -4,6 +4,7 @@
 
 #include "nodes/cluster/admin/operator_questions.hpp"
 #include "nodes/cluster/reads/log_follower.hpp"
+#include "nodes/cluster/reads/paced_tail.hpp"
 #include "nodes/cluster/replicas/log_reach.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"
 #include "tests/support/storage/fixtures.hpp"
@@ -147,4 +148,34 @@ BOOST_FIXTURE_TEST_CASE(catching_up_ends_when_it_is_stopped_or_a_leader_stalls, 
   ++committed[1];
   query_ms = log_stall_timeout_ms;
   BOOST_TEST(catch_up(logs) == "team/b;behind 1;");
+}
+
+BOOST_FIXTURE_TEST_CASE(batches_grow_only_as_far_as_the_link_carries_them_in_time, two_logs) {
+  int64_t record_ms = 0;
+  uint32_t limit = 0;
+  const auto distant_leader = [&](const TailQuery& query) {
+    limit = query.limit();
+    time_ms += 300 + (query.cursor().empty() ? 0 : record_ms * limit);
+    TailBatch out;
+    out.add_record();
+    return out;
+  };
+  paced_tail tail{distant_leader, *this};
+  const auto limit_after = [&](int rounds) {
+    for (int i = 0; i < rounds; ++i) {
+      TailQuery query;
+      query.set_limit(max_tail);
+      BOOST_TEST_REQUIRE(tail(query).has_value());
+      query.add_cursor();
+      BOOST_TEST_REQUIRE(tail(query).has_value());
+    }
+    return limit;
+  };
+  BOOST_TEST(limit_after(1) == 1U);
+  BOOST_TEST(limit_after(10) == max_tail);
+  record_ms = 50;
+  BOOST_TEST(limit_after(3) * record_ms < 2'000);
+  BOOST_TEST(limit_after(100) * record_ms < 2'000);
+  record_ms = 0;
+  BOOST_TEST(limit_after(10) == max_tail);
 }
