@@ -23,6 +23,7 @@ namespace {
 constexpr int64_t max_command_us = 5 * second;
 constexpr int64_t command_retry_us = second;
 
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 class bandwidth_trial {
 public:
   bandwidth_trial(simulated_cluster& cluster, const workload& commands, const bandwidth_plan& plan)
@@ -186,6 +187,7 @@ private:
     = std::make_shared<std::map<std::string, open_command>>();
   bandwidth_outcome outcome_;
 };
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 } // namespace
 

@@ -11,6 +11,8 @@
 #include "storage/writer.hpp"
 #include "tests/support/temporary_folder.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include <algorithm>
 #include <array>
 #include <fstream>
