@@ -2,6 +2,7 @@
 
 #include "nodes/cluster/health/troubles.hpp"
 #include "nodes/records/flow_text.hpp"
+#include "touchline/entity.hpp"
 
 #include <algorithm>
 #include <vector>

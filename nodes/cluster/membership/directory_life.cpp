@@ -50,7 +50,7 @@ tl::expected<Life, refusal> begin_life(storage::store& store, const Node& node, 
                                        uint64_t accepted_ms) {
   const auto stored = stored_life(store);
   if (!stored)
-    return stored;
+    return tl::unexpected{stored.error()};
   const auto& last = *stored;
   Life next;
   next.set_node(node.id());
