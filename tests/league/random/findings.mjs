@@ -9,6 +9,30 @@ export function invariant(name) {
   return name;
 }
 
+/** @type {Map<string, KnownFailure>} */
+const knownFailures = new Map();
+
+/**
+ * @typedef {object} KnownFailure
+ * @property {string} invariant The name of the invariant that it breaks.
+ * @property {(problem: string, league: import('./league.mjs').League) => boolean} matches Asked for each problem.
+ */
+
+/**
+ * Declares a fault of the product that is not fixed yet. Its problems are counted, and do not break a seed.
+ * @param {string} name
+ * @param {KnownFailure} failure
+ */
+export function knownFailure(name, failure) {
+  if (knownFailures.has(name)) throw new Error(`the known failure "${name}" is declared twice`);
+  knownFailures.set(name, failure);
+}
+
+/** The name of the known failure that explains a problem with an invariant, if there is one. */
+export function knownFailureOf(name, problem, league) {
+  return [...knownFailures].find(([, x]) => x.invariant === name && x.matches(problem, league))?.[0];
+}
+
 const count = (map, name) => map.set(name, (map.get(name) ?? 0) + 1);
 
 /** How often each action was accepted and each invariant was checked, over one or more seeds. */
@@ -16,7 +40,10 @@ export class Coverage {
   accepted = new Map();
   checked = new Map();
 
+  known = new Map();
+
   addAction = name => count(this.accepted, name);
+  addKnownFailure = name => count(this.known, name);
 
   addCheck(name) {
     if (!declared.has(name)) throw new Error(`declare "${name}" with invariant()`);
@@ -33,7 +60,14 @@ export class Coverage {
 
   toString() {
     const lines = map => [...map.keys()].sort().map(x => `${String(map.get(x)).padStart(8)} ${x}`);
-    return ['Accepted actions', ...lines(this.accepted), 'Checked invariants', ...lines(this.checked)].join('\n');
+    return [
+      'Accepted actions',
+      ...lines(this.accepted),
+      'Checked invariants',
+      ...lines(this.checked),
+      'Known failures',
+      ...lines(this.known)
+    ].join('\n');
   }
 }
 

@@ -1,15 +1,18 @@
 // The league under test, as its secretary sees it: what the server shows now, and ways to change and check it.
-import { pause } from '../../support/cluster/real_cluster.mjs';
+import { eventually, pause } from '../../support/cluster/real_cluster.mjs';
 import { Client, secretary } from './client.mjs';
-import { Faults, invariant } from './findings.mjs';
+import { Faults, invariant, knownFailureOf } from './findings.mjs';
 import { differences, indexed, only, unless } from './model/values.mjs';
 import { Random } from './random.mjs';
+import { addedReads } from './reads.mjs';
+import { nowMs, skip } from './servers/clock.mjs';
 
 export const leaguePath = '/v1/pyramids/vale';
 export const cup = 'vale.101';
 
 const flowsFinish = invariant('flows finish');
 const isAccepted = invariant('a valid command is accepted');
+const isRefused = invariant('an invalid command is refused');
 const refusalChangesNothing = invariant('a refusal changes nothing');
 
 /** Changes reach other entities a moment later, so a check gets these pauses before it counts as broken. */
@@ -44,10 +47,30 @@ export class League {
   /** @param {import('./findings.mjs').Coverage} coverage */
   constructor(seed, server, coverage) {
     this.random = new Random(seed);
-    this.treasurer = new Random(-seed);
     this.server = server;
     this.coverage = coverage;
   }
+
+  get treasurer() {
+    return this.random;
+  }
+
+  /** The server's time. */
+  nowMs = () => nowMs(this.server);
+
+  get today() {
+    return new Date(this.nowMs()).toISOString().slice(0, 10);
+  }
+
+  /** Lets time pass, and reads everything again. */
+  async pass(ms) {
+    this.client.log.push(`# ${ms / 3600000} hours pass`);
+    await skip(this.server, ms);
+    for (const account of this.client.tokens.keys()) await this.client.signIn(account);
+    await this.read();
+  }
+
+  eventually = (isTrue, what) => eventually(isTrue, what);
 
   get season() {
     return `${this.year}-${(this.year + 1) % 100}`;
@@ -75,13 +98,14 @@ export class League {
     return teams.flatMap(x => x.squad.map(player => ({ ...player, team: x.team })));
   }
 
-  async history(limit) {
-    return (await this.client.must('GET', this.seasonPath(`/history?limit=${limit}`))).entries;
+  async history(limit, kinds) {
+    const query = `limit=${limit}${kinds ? `&kinds=${kinds}` : ''}`;
+    return (await this.client.must('GET', this.seasonPath(`/history?${query}`))).entries;
   }
 
   /** A name that is not in use, and not similar to any other. */
   newName(word) {
-    const letters = Array.from({ length: 5 }, () => this.random.pick('bcdfgklmnprstvz')).join('');
+    const letters = Array.from({ length: 5 }, () => 'bcdfgklmnprstvz'[this.random.below(15)]).join('');
     return `${word} ${letters[0].toUpperCase()}${letters.slice(1)}${++this.#names}`;
   }
 
@@ -107,17 +131,19 @@ export class League {
   /** Waits for the effects of all commands, and reads everything into `now`. */
   async read() {
     await this.settle();
-    const [whole, bracket, competitions, teams] = await Promise.all([
+    const [whole, bracket, competitions, teams, added] = await Promise.all([
       this.client.must('GET', this.seasonPath()),
       this.client.get(this.path(cup, '/cup')),
       Promise.all(this.competitions.map(async key => [key, await this.readCompetition(key)])),
-      Promise.all(this.divisions.map(key => this.#readTeams(key)))
+      Promise.all(this.divisions.map(key => this.#readTeams(key))),
+      Promise.all([...addedReads].map(async ([name, read]) => [name, await read(this)]))
     ]);
     this.ledgers = teams.flat().flatMap(({ team, balances }) => balances.map(x => ({ team, amount: x.minor_units })));
     for (const team of teams.flat()) for (const field of ['balances', 'ledger', 'totals']) delete team[field];
     this.now = {
       ...only(whole, ['clubs', 'grounds', 'calendar', 'clashes']),
       ...Object.fromEntries(competitions),
+      ...Object.fromEntries(added),
       cup: bracket,
       settings: whole.league.settings,
       paths: whole.league.divisions.flatMap(x => (x.promotion ? [{ from: x.league, ...x.promotion }] : [])),
@@ -127,8 +153,11 @@ export class League {
   }
 
   /** Records that an invariant was checked. It is broken if there are any `problems`. */
-  expect(name, problems) {
+  expect(name, found) {
     this.coverage.addCheck(name);
+    const known = found.map(x => knownFailureOf(name, x, this));
+    for (const failure of new Set(known)) if (failure) this.coverage.addKnownFailure(failure);
+    const problems = found.filter((_, i) => !known[i]);
     if (problems.length === 0) return;
     this.client.log.push(`# BROKEN ${name}: ${problems.slice(0, 8).join('; ')}`);
     this.faults.add(name, { step: this.step, action: this.action, problems });
@@ -141,7 +170,7 @@ export class League {
   async check(name, findProblems) {
     let problems = await findProblems();
     for (const ms of retryPausesMs) {
-      if (problems.length === 0 || this.faults.has(name)) break;
+      if (problems.every(x => knownFailureOf(name, x, this)) || this.faults.has(name)) break;
       await pause(ms);
       await this.read();
       problems = await findProblems();
@@ -159,8 +188,7 @@ export class League {
     const before = this.now;
     let reply = await this.client.call(method, path, body, account);
     if (reply.json?.phrase?.code === 'cup.confirm-consequences' && !Buffer.isBuffer(body)) {
-      const confirmed = body ? [path, { ...body, confirm: true }] : [`${path}?confirm=true`, undefined];
-      reply = await this.client.call(method, ...confirmed, account);
+      reply = await this.client.call(method, path, { ...body, confirm: true }, account);
     }
     await this.read();
     if (!reply.ok) await this.checkUnchanged(refusalChangesNothing, before);
@@ -171,6 +199,13 @@ export class League {
   async sendValid(...command) {
     const reply = await this.send(...command);
     this.expect(isAccepted, unless(reply.ok, reply.line.replace(/^(.{200}).*( -> )/s, '$1$2')));
+    return reply;
+  }
+
+  /** Sends a command that the server must refuse. */
+  async sendInvalid(...command) {
+    const reply = await this.send(...command);
+    this.expect(isRefused, unless(!reply.ok, reply.line));
     return reply;
   }
 }
