@@ -4,7 +4,7 @@ import { Client, secretary } from './client.mjs';
 import { Faults, invariant, knownFailureOf } from './findings.mjs';
 import { differences, indexed, only, unless } from './model/values.mjs';
 import { Random } from './random.mjs';
-import { addedReads } from './reads.mjs';
+import { addedReads, readListeners } from './reads.mjs';
 import { nowMs, skip } from './servers/clock.mjs';
 
 export const leaguePath = '/v1/pyramids/vale';
@@ -40,6 +40,8 @@ export class League {
   now = {};
   /** The last season as it ended, and the manual placings, while the start of this one can be undone. */
   rollover;
+  /** What the action files and their models remember, each under its own name. */
+  records = {};
   step = 0;
   action = 'set-up';
   #names = 0;
@@ -140,6 +142,7 @@ export class League {
     ]);
     this.ledgers = teams.flat().flatMap(({ team, balances }) => balances.map(x => ({ team, amount: x.minor_units })));
     for (const team of teams.flat()) for (const field of ['balances', 'ledger', 'totals']) delete team[field];
+    const before = this.now;
     this.now = {
       ...only(whole, ['clubs', 'grounds', 'calendar', 'clashes']),
       ...Object.fromEntries(competitions),
@@ -150,6 +153,7 @@ export class League {
       lists: Object.fromEntries(this.divisions.map((key, i) => [key, teams[i].map(x => x.team)])),
       teams: indexed(teams.flat(), 'team')
     };
+    for (const listener of readListeners) await listener(this, before);
   }
 
   /** Records that an invariant was checked. It is broken if there are any `problems`. */

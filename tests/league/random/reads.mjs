@@ -13,3 +13,11 @@ export function addRead(name, read) {
   if (addedReads.has(name)) throw new Error(`the read "${name}" is added twice`);
   addedReads.set(name, read);
 }
+
+/** @type {((league: import('./league.mjs').League, before: object) => unknown)[]} */
+export const readListeners = [];
+
+/** Calls `listener` whenever everything has been read, with the reads before that, so that a model can follow. */
+export function afterRead(listener) {
+  readListeners.push(listener);
+}
