@@ -26,10 +26,19 @@ function(touchline_program_of_tests name)
   target_link_libraries(${name} PRIVATE ${test_LINKS} touchline_warnings Boost::unit_test_framework)
 endfunction()
 
+# touchline_add_test(NAME COMMAND ARGUMENT...): like add_test, but the test records its cost for tools/test-costs. COMMAND is an
+# executable target or a path.
+function(touchline_add_test name command)
+  if(TARGET ${command})
+    set(command $<TARGET_FILE:${command}>)
+  endif()
+  add_test(NAME ${name} COMMAND record_cost ${CMAKE_BINARY_DIR}/test-costs/${name} ${command} ${ARGN})
+endfunction()
+
 # touchline_boost_test(NAME PROGRAM TIMEOUT LABELS ARGUMENT...): a CTest test that runs a Boost.Test program. The program exits with 77
 # if nothing failed but a case was skipped (tests/support/suite.cpp).
 function(touchline_boost_test name program timeout labels)
-  add_test(NAME ${name} COMMAND ${program} ${ARGN} --log_level=test_suite --color_output=no)
+  touchline_add_test(${name} ${program} ${ARGN} --log_level=test_suite --color_output=no)
   touchline_test_properties(${name} "${timeout}" "${labels}")
   set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77)
 endfunction()
@@ -131,13 +140,17 @@ function(touchline_tests program)
 endfunction()
 
 # touchline_node_test(NAME FILE [NEEDS ...] [LABELS ...]): a CTest test that runs FILE, from the current folder, with Node.js. NEEDS are
-# paths, absolute or below the build folder, that setup/node-tests installs. If one is missing, the test is skipped and says so.
+# paths, absolute or below the build folder: files that ./test installs, and programs other than touchline that the build makes, which
+# ./test -R then builds. If one is missing, the test is skipped and says so.
 function(touchline_node_test name file)
   cmake_parse_arguments(test "" "" "NEEDS;LABELS" ${ARGN})
   file(RELATIVE_PATH file ${PROJECT_SOURCE_DIR}/tests ${CMAKE_CURRENT_SOURCE_DIR}/${file})
-  add_test(NAME ${name} COMMAND ${PROJECT_SOURCE_DIR}/tests/run_node_test ${file} ${test_NEEDS})
+  touchline_add_test(${name} ${PROJECT_SOURCE_DIR}/tests/run_node_test ${file} ${test_NEEDS})
   touchline_test_properties(${name} 1200 "${test_LABELS}")
-  set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77 ENVIRONMENT "TOUCHLINE_BINARY_DIR=${CMAKE_BINARY_DIR}")
+  # For tests/support/built_program.mjs, which refuses a program that is not declared.
+  list(JOIN test_NEEDS " " needs)
+  set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77
+    ENVIRONMENT "TOUCHLINE_BINARY_DIR=${CMAKE_BINARY_DIR};TOUCHLINE_NEEDS=touchline ${needs}")
 endfunction()
 
 # touchline_browser_test(NAME FILE [NEEDS ...] [LABELS ...]): a Node.js test that opens Chromium.

@@ -18,8 +18,9 @@ const missing = ['touchline', ...needed]
   .map(x => path.resolve(binary, x))
   .find(x => !existsSync(x));
 if (missing) {
-  console.log(`${test} is skipped: ${missing} is not there; ./test makes and fetches it.`);
-  process.exit(skipped);
+  const isRequired = Boolean(process.env.TOUCHLINE_REQUIRE_NEEDS);
+  console.log(`${test} ${isRequired ? 'cannot run' : 'is skipped'}: ${missing} is missing. ./test builds or installs it.`);
+  process.exit(isRequired ? 1 : skipped);
 }
 const child = spawn(process.execPath, ['--test', path.join(here, test)], {
   stdio: ['inherit', 'pipe', 'inherit'],

@@ -1,5 +1,15 @@
 # Test harness code that several folders share. Most of it is headers and JavaScript modules, which need no target.
 
+# Every test runs under this program (touchline_add_test).
+add_executable(record_cost record_cost.cpp)
+set_target_properties(record_cost PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+target_link_libraries(record_cost PRIVATE touchline_warnings)
+file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/test-costs)
+# The examples are also projects of their own, so they call add_test, which puts this property before the command.
+foreach(name bank_simulation_test booking_simulation_test)
+  set_property(TARGET ${name} PROPERTY CROSSCOMPILING_EMULATOR ${CMAKE_BINARY_DIR}/tests/record_cost ${CMAKE_BINARY_DIR}/test-costs/${name})
+endforeach()
+
 # A cluster of real processes on this machine.
 add_library(touchline_real_cluster STATIC
   cluster/real_cluster.cpp cluster/recording_client.cpp cluster/slow_link.cpp cluster/test_network.cpp)

@@ -3,8 +3,8 @@ touchline_test(cluster_simulation_test SOURCES cluster_simulation_test.cpp LINKS
   TIMEOUT 600)
 
 foreach(part three_nodes_1 three_nodes_2 three_nodes_3 five_nodes)
-  add_test(NAME cluster_simulation_${part}
-    COMMAND cluster_simulation_test --run_test=seeds/${part} --log_level=test_suite --color_output=no)
+  touchline_add_test(cluster_simulation_${part}
+    cluster_simulation_test --run_test=seeds/${part} --log_level=test_suite --color_output=no)
   touchline_test_properties(cluster_simulation_${part} 600 "")
 endforeach()
 

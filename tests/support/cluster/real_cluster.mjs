@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { builtProgram } from '../built_program.mjs';
 import { freePorts } from '../free_ports.mjs';
 
 export const pause = ms => new Promise(done => setTimeout(done, ms));
@@ -35,7 +36,7 @@ export class RealCluster {
   } = {}) {
     this.edit = edit;
     this.environmentOf = environmentOf;
-    this.program = path.join(process.env.TOUCHLINE_BINARY_DIR, program);
+    this.program = builtProgram(program);
     this.name = name;
     this.front = front;
     this.folder = mkdtempSync(path.join(os.tmpdir(), `touchline-${name}-`));
