@@ -75,9 +75,7 @@ front_service::~front_service() {
   // These wait for answers about rights, so they end before the clients do.
   events_.reset();
   subscriptions_.close();
-  webhooks_.close();
   webhook_sender_.close();
-  services_.close_readers();
   hooks_->close();
   services_.close();
 }

@@ -56,7 +56,7 @@ void serve_league_download(league_services& services, const shared_exchange& x) 
     return x->refuse(wrong(INVALID_ARGUMENT, *why, "league"));
   if (!administers_all(*x->holder, {key}))
     return x->refuse(administrators_only());
-  run_on(services.mover, x,
+  run_on(services.league_moves, x,
          std::bind_front(league_file_response, std::ref(services.base.access), key));
 }
 
@@ -99,7 +99,7 @@ void serve_league_load(league_services& services, const shared_exchange& x) {
     return x->refuse(
       wrong(FORBIDDEN, phrase("load.replace-needs-operator",
                               "Only a server administrator can replace a league's data.")));
-  run_on(services.mover, x,
+  run_on(services.league_moves, x,
          std::bind_front(league_load_response, std::ref(services), replace == "true"));
 }
 

@@ -255,7 +255,7 @@ void league_hooks::filter_answer(const shared_exchange& x, const answer& reply,
       then(seen);
     };
     // The command has taken effect, so it is answered even when it cannot wait.
-    if (!lease_waiter_.post(wait))
+    if (!services_.lease_delays.post(wait))
       then(seen);
   });
 }
@@ -269,7 +269,7 @@ void league_hooks::complete_answer(const shared_exchange& x, const answer& reply
         return x->refuse(hidden_in_part(*why));
       conceal_answer(x, reply, then);
     };
-    if (!services_.league_reader.post(forward, x->request.share))
+    if (!services_.league_reads.post(forward, x->request.share))
       x->refuse(hidden_in_part({UNAVAILABLE, server_busy()}));
     return;
   }
@@ -292,7 +292,7 @@ void league_hooks::complete_answer(const shared_exchange& x, const answer& reply
     nodes::add_clash_warnings(services_.base.access, info, *x->message, reviewed.body);
     conceal_answer(x, reviewed, std::move(then));
   };
-  if (services_.league_reader.post(review, x->request.share))
+  if (services_.league_reads.post(review, x->request.share))
     return;
   // The command has taken effect, so it is answered even when the check has to be skipped.
   auto unchecked = reply;
@@ -361,16 +361,6 @@ std::shared_ptr<chat_writer> league_hooks::make_chat_writer(const std::string& t
   return make_league_chat(services_, tenant, language, topic);
 }
 
-void league_hooks::each_worker(const worker_visitor& visit) const {
-  visit("homes", services_.homes.queue());
-  visit("replica-homes", services_.homes_by_replicas.queue());
-  visit("imports", services_.importer);
-  visit("league-moves", services_.mover);
-  visit("league-reads", services_.league_reader);
-  visit("pages", services_.page_writer);
-  visit("quota-checks", services_.writes.queue());
-}
-
 void league_hooks::show_metrics(caf::actor_system& system) const {
   services_.rules.show_metrics(system);
   services_.writes.show_metrics(system);
@@ -379,7 +369,7 @@ void league_hooks::show_metrics(caf::actor_system& system) const {
                     services_.pages_without_content);
   nodes::show_total(system, "front-people-reads-refused",
                     "Requests about people that were refused because too many were waiting.",
-                    services_.base.queries.worker_of(people_pool.name).refused());
+                    services_.base.queries.queue_of(people_pool.name).refused());
   nodes::show_total(system, "front-people-cache-misses",
                     "Requests about people whose league's directory was not in memory.",
                     services_.people.misses());
@@ -390,15 +380,9 @@ void league_hooks::show_metrics(caf::actor_system& system) const {
 
 void league_hooks::close() {
   services_.is_closing = true;
-  services_.writes.close();
-  services_.hosting.close();
-  services_.mover.close();
-  services_.page_writer.close();
-  services_.league_reader.close();
-  services_.homes_by_replicas.close();
-  services_.homes.close();
+  // The remaining requests may need the rules.
+  services_.base.pools.finish_requests();
   services_.rules.close();
-  lease_waiter_.close();
 }
 
 } // namespace touchline::front

@@ -33,7 +33,6 @@ public:
   std::shared_ptr<chat_writer> make_chat_writer(const std::string& tenant,
                                                 const std::string& language,
                                                 const std::string& topic) override;
-  void each_worker(const worker_visitor& visit) const override;
   void show_metrics(caf::actor_system& system) const override;
   void close() override;
 
@@ -46,8 +45,6 @@ private:
                       std::function<void(const answer&)> then);
 
   league_services services_;
-  /// Holds back the answers to commands that hide something. See `rules_lease_ms`.
-  worker lease_waiter_{max_waiting_short_jobs};
 };
 
 } // namespace touchline::front

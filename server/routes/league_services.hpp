@@ -38,7 +38,7 @@ struct league_sources {
 /// Thread safe.
 class league_services {
 public:
-  /// `runtime` must outlive it.
+  /// `runtime` must outlive it, and must close before it is destroyed.
   explicit league_services(gateway& runtime);
 
   /// Calls `then` if the caller may read about the entity at an address; otherwise refuses.
@@ -66,20 +66,23 @@ public:
   publications published_by_replicas{rules, hosting, base.replicas.get()};
   league_homes homes{base, directory, consistency::leader, published};
   league_homes homes_by_replicas{base, directory, consistency::replica, published_by_replicas};
-  worker importer;
+  /// Runs one import or undo at a time.
+  job_queue& imports = base.pools.tenants.add_queue("imports");
   /// Ends a load that is under way.
   std::atomic<bool> is_closing = false;
-  /// Downloads and loads whole leagues.
-  worker mover{max_waiting_league_moves};
+  /// Downloads and loads whole leagues, one at a time.
+  job_queue& league_moves = base.pools.tenants.add_queue("league-moves", max_waiting_league_moves);
   /// For commands that read a whole league or its accounts, and for their warnings.
-  worker league_reader{max_waiting_league_reads};
+  job_queue& league_reads = base.pools.tenants.add_queue("league-reads", max_waiting_league_reads);
+  /// Holds back the answers to commands that hide something. See `rules_lease_ms`.
+  job_queue& lease_delays = base.pools.lookups.add_queue("lease-delays", max_waiting_short_jobs);
   /// Only for the thread of `people_pool`.
   people_cache people{base};
   history_services histories;
   /// Counts the pages that were sent without content, because of a limit or a failure.
   std::atomic<uint64_t> pages_without_content = 0;
-  /// Writes the HTML of pages.
-  worker page_writer{max_waiting_pages};
+  /// Writes the HTML of pages. Its jobs wait for those of the home pages.
+  job_queue& pages = base.pools.visitors.add_queue("pages", max_waiting_pages);
 
 private:
   league_sources leader_sources();

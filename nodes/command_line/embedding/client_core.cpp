@@ -32,7 +32,8 @@ client_core::client_core(std::chrono::milliseconds timeout, size_t max_in_flight
                          std::unique_ptr<nodes::league_session> session)
   : limits_{.under_way = max_in_flight, .request_ms = timeout.count(), .flow_ms = timeout.count()},
     session_{std::move(session)},
-    callbacks_{max_in_flight} {
+    callbacks_{callback_thread_.add_queue("callbacks", max_in_flight)} {
+  callback_thread_.start_first_thread();
   if (session_)
     attach(session_->access().system(), session_->access().routes(), actors::system_clock(),
            nodes::query_relay_of(session_->access()));
@@ -40,7 +41,7 @@ client_core::client_core(std::chrono::milliseconds timeout, size_t max_in_flight
 
 void client_core::close() {
   detach();
-  callbacks_.close();
+  callback_thread_.close();
 }
 
 void client_core::attach(caf::actor_system& system, const actors::router& routes,

@@ -5,7 +5,7 @@
 #include "nodes/access/league_session.hpp"
 #include "nodes/access/query_client.hpp"
 #include "nodes/front/client/async_client.hpp"
-#include "nodes/front/client/worker.hpp"
+#include "nodes/front/client/thread_pool.hpp"
 #include "touchline/client.hpp"
 
 #include <atomic>
@@ -52,7 +52,8 @@ private:
   const std::unique_ptr<nodes::league_session> session_;
   /// Includes requests whose callbacks are waiting, so slow callbacks slow down the senders.
   std::atomic<size_t> in_flight_ = 0;
-  front::worker callbacks_;
+  front::thread_pool callback_thread_{"callbacks"};
+  front::job_queue& callbacks_;
   std::mutex mutex_;
   /// Guarded by `mutex_`.
   std::unique_ptr<front::async_client> sender_;

@@ -94,7 +94,7 @@ tl::expected<account_query, problem> read_account_query(const http_request& requ
 
 void list_accounts(gateway& services, const shared_exchange& x, const account_query& query,
                    const std::function<bool(AccountDetails&)>& show) {
-  run_on(services.queries.worker_of(query_pool{}.name), x,
+  run_on(services.queries.queue_of(query_pool{}.name), x,
          [&services, query, show](const exchange&) {
            return account_page(*services.views.reader(), query, show);
          });

@@ -139,7 +139,7 @@ void email_directory::find(const shared_exchange& x, const std::string& address,
       return x->refuse(problem_of(accounts.error()));
     found(std::move(*accounts));
   };
-  if (!worker_.post(std::move(job), x->request.share))
+  if (!services_.pools.email_lookups.post(std::move(job), x->request.share))
     x->refuse(wrong(OVERLOADED, server_busy()));
 }
 

@@ -44,10 +44,8 @@ private:
   tl::expected<void, refusal> complete_index(actors::client& client);
 
   gateway& services_;
-  /// Used by the worker only.
+  /// Only for the jobs of `gateway_pools::email_lookups`.
   bool is_complete_ = false;
-  /// Completing the index takes a while, and must not delay sign-ins with user names.
-  worker worker_;
 };
 
 } // namespace touchline::front

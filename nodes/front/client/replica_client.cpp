@@ -13,6 +13,15 @@
 namespace touchline::front {
 
 struct replica_client::shared_state {
+  explicit shared_state(job_queue& queue) : callbacks{queue} {}
+
+  /// The node can still answer after the client has closed, when the queue may no longer exist.
+  void post(std::function<void()> job) {
+    const std::lock_guard guard{mutex};
+    if (!is_closed)
+      callbacks.post(std::move(job));
+  }
+
   /// Runs the callback of a question, unless `close` has.
   void finish(uint64_t number, const outcome& result) {
     std::unique_lock guard{mutex};
@@ -42,16 +51,17 @@ struct replica_client::shared_state {
   std::chrono::steady_clock::time_point last_stale_at;
   int64_t last_stale_ms = 0;
   /// Runs the callbacks, so that writing responses does not hold up the node's reader.
-  worker callbacks{max_replica_questions};
-  const cluster::reader_stall::listener on_stall
-    = [this] { callbacks.post([this] { finish_all(); }); };
+  job_queue& callbacks;
+  const cluster::reader_stall::listener on_stall = [this] { post([this] { finish_all(); }); };
 };
 
 replica_client::replica_client(std::shared_ptr<const cluster::replica_reads> reads,
-                               int64_t max_stale_ms)
+                               thread_pool& pool, int64_t max_stale_ms)
   : reads_{std::move(reads)},
     max_stale_ms_{max_stale_ms},
-    state_{std::make_shared<shared_state>()} {
+    state_{
+      std::make_shared<shared_state>(pool.add_queue("replica-answers", max_replica_questions))} {
+  pool.start_first_thread();
   if (reads_)
     reads_->stall->listen({state_, &state_->on_stall});
 }
@@ -86,7 +96,7 @@ void replica_client::ask(uint32_t partition, cluster::ReplicaRead question, call
              || leaders->is_lost(partition, actors::system_clock().steady_ms()))
       result = tl::unexpected{replica_failure::unavailable};
     // The queue has room for every pending question.
-    state->callbacks.post(
+    state->post(
       [self = state.get(), number, result = std::move(result)] { self->finish(number, result); });
   };
   caf::anon_send(reads_->reader,

@@ -1,7 +1,7 @@
 // A gateway's questions to the replicas, through the node that it runs beside.
 #pragma once
 
-#include "nodes/front/client/worker.hpp"
+#include "nodes/front/client/thread_pool.hpp"
 
 #include <tl/expected.hpp>
 
@@ -35,8 +35,10 @@ public:
   using outcome = tl::expected<cluster::ReplicaAnswer, replica_failure>;
   using callback = std::function<void(const outcome&)>;
 
-  /// Replicas that have had no leader for longer than `max_stale_ms` do not answer.
-  replica_client(std::shared_ptr<const cluster::replica_reads> reads, int64_t max_stale_ms);
+  /// Replicas that have had no leader for longer than `max_stale_ms` do not answer. Callbacks run
+  /// on `pool`, which must outlive the client and have no other queue.
+  replica_client(std::shared_ptr<const cluster::replica_reads> reads, thread_pool& pool,
+                 int64_t max_stale_ms);
   replica_client(const replica_client&) = delete;
   replica_client& operator=(const replica_client&) = delete;
   ~replica_client() { close(); }

@@ -97,17 +97,17 @@ std::string origin_of(const exchange& x) {
   return (is_secure ? "https://" : "http://") + std::string{host};
 }
 
-void run_on(worker& who, const shared_exchange& x, blocking_handler job) {
+void run_on(job_queue& queue, const shared_exchange& x, blocking_handler job) {
   auto run = [x, job = std::move(job)] {
     const log_context traced{{}, x->trace.traceparent()};
     x->respond(job(*x));
   };
-  if (!who.post(std::move(run), x->request.share))
+  if (!queue.post(std::move(run), x->request.share))
     x->refuse(wrong(OVERLOADED, server_busy()));
 }
 
-route_handler on_worker(worker& who, blocking_handler job) {
-  return [&who, job = std::move(job)](const shared_exchange& x) { run_on(who, x, job); };
+route_handler on_queue(job_queue& queue, blocking_handler job) {
+  return [&queue, job = std::move(job)](const shared_exchange& x) { run_on(queue, x, job); };
 }
 
 } // namespace touchline::front

@@ -5,7 +5,7 @@
 #include "nodes/front/api/custom_route.hpp"
 #include "nodes/front/api/operation_response.hpp"
 #include "nodes/front/client/consistency.hpp"
-#include "nodes/front/client/worker.hpp"
+#include "nodes/front/client/thread_pool.hpp"
 #include "nodes/front/front_configuration.hpp"
 #include "nodes/front/operations/front_metrics.hpp"
 #include "nodes/front/operations/request_trace.hpp"
@@ -84,10 +84,10 @@ std::string origin_of(const exchange& x);
 /// Makes a response. May block.
 using blocking_handler = std::function<http_response(exchange&)>;
 
-/// Responds with what `job` returns on a worker, or with OVERLOADED if its queue is full.
-void run_on(worker& who, const shared_exchange& x, blocking_handler job);
+/// Responds with what `job` returns, or with OVERLOADED if the queue is full.
+void run_on(job_queue& queue, const shared_exchange& x, blocking_handler job);
 
-/// A route's handler that runs on a worker.
-route_handler on_worker(worker& who, blocking_handler job);
+/// A route's handler that calls `run_on`.
+route_handler on_queue(job_queue& queue, blocking_handler job);
 
 } // namespace touchline::front

@@ -21,9 +21,9 @@ gateway::gateway(nodes::league_access& cluster, const nodes::identity_key& clust
                ? std::make_unique<async_client>(*around.node, *around.routes, time, config.client)
                : nullptr},
     client{*reads, commands ? *commands : *reads, time, config.breaker, tenants},
-    replicas{around.replicas
-               ? std::make_unique<replica_client>(around.replicas, config.max_staleness_ms)
-               : nullptr},
+    replicas{around.replicas ? std::make_unique<replica_client>(around.replicas, pools.replicas,
+                                                                config.max_staleness_ms)
+                             : nullptr},
     reader{cluster, client, replicas.get()},
     tokens{client, key, time, config.token_memory_ms} {}
 
@@ -63,32 +63,16 @@ bool gateway::admit(exchange& x, const std::optional<std::string>& token) {
   return false;
 }
 
-void gateway::each_worker(const worker_visitor& visit) const {
-  visit("visitors", store_worker);
-  visit("flows", flow_worker);
-  visit("operators", operator_worker);
-  visit("views", view_worker);
-  visit("accounts", account_worker);
-  visit("metrics", metrics_worker);
-}
-
-void gateway::close_readers() {
-  queries.close();
-  store_worker.close();
-  flow_worker.close();
-  operator_worker.close();
-  view_worker.close();
-  metrics_worker.close();
-}
-
 void gateway::close() {
-  close_readers();
+  queries.close();
+  pools.finish_requests();
+  // Lookups that wait for a replica then fail at once.
   if (replicas)
     replicas->close();
+  pools.close();
   // Answers to reads can still lead to commands.
   reads.reset();
   commands.reset();
-  account_worker.close();
 }
 
 } // namespace touchline::front

@@ -6,6 +6,7 @@
 #include "nodes/front/client/guarded_client.hpp"
 #include "nodes/front/client/read_client.hpp"
 #include "nodes/front/dispatch/exchange.hpp"
+#include "nodes/front/dispatch/gateway_pools.hpp"
 #include "nodes/front/front_surroundings.hpp"
 #include "nodes/front/queries/query_pools.hpp"
 #include "nodes/front/views/view_keeper.hpp"
@@ -23,6 +24,7 @@ struct gateway {
   /// `cluster` must outlive it.
   gateway(nodes::league_access& cluster, const nodes::identity_key& cluster_key,
           const front_configuration& settings, const front_surroundings& surroundings);
+  ~gateway() { close(); }
 
   /// Starts an exchange.
   shared_exchange begin(http_request request, reply_function reply);
@@ -39,13 +41,7 @@ struct gateway {
   /// The same, but beyond the limit it refuses the request and returns false.
   bool admit(exchange& x, const std::optional<std::string>& token);
 
-  /// Visits the workers below, with their names in metrics.
-  void each_worker(const worker_visitor& visit) const;
-
-  /// Finishes the jobs that read the store, and takes no more.
-  void close_readers();
-
-  /// Answers the messages that are under way, and finishes the workers' jobs.
+  /// Finishes the pools' jobs, and answers the messages that are under way.
   void close();
 
   nodes::league_access& access;
@@ -62,6 +58,7 @@ struct gateway {
   /// Set before the first request; for the metrics.
   std::function<server_statistics()> server;
   std::atomic<bool> is_draining = false;
+  gateway_pools pools;
   std::unique_ptr<async_client> reads;
   /// Null if commands use `reads` too.
   std::unique_ptr<async_client> commands;
@@ -73,19 +70,7 @@ struct gateway {
   read_client reader;
   gatekeeper tokens;
   view_keeper views{access, around.views};
-  query_pools queries;
-  /// For visitors' short reads. Nothing slow belongs here.
-  worker store_worker{max_waiting_short_jobs};
-  /// Looks up single flows.
-  worker flow_worker{max_waiting_short_jobs};
-  /// For operators' questions about the cluster.
-  worker operator_worker;
-  /// For the shell's reads of views, which a job of `operator_worker` may wait for.
-  worker view_worker;
-  /// For jobs that derive passwords or wait for accounts.
-  worker account_worker;
-  /// For requests of /metrics that wait for the caller's rights.
-  worker metrics_worker;
+  query_pools queries{pools};
 };
 
 } // namespace touchline::front

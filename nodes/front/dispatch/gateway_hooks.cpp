@@ -85,8 +85,6 @@ std::shared_ptr<chat_writer> gateway_hooks::make_chat_writer(const std::string&,
   return nullptr;
 }
 
-void gateway_hooks::each_worker(const worker_visitor& /*visit*/) const {}
-
 void gateway_hooks::show_metrics(caf::actor_system&) const {}
 
 void gateway_hooks::close() {}

@@ -101,13 +101,10 @@ public:
                                                         const std::string& language,
                                                         const std::string& topic);
 
-  /// Visits the application's workers, for metrics and the shell.
-  virtual void each_worker(const worker_visitor& visit) const;
-
   /// Updates the application's metrics before they are collected.
   virtual void show_metrics(caf::actor_system& system) const;
 
-  /// Finishes background work that uses the gateway's client, which is closed next. May block.
+  /// Ends background work before the gateway closes its pools and its client. May block.
   virtual void close();
 };
 

@@ -84,7 +84,7 @@ void message_handler::check_account_deletion(const shared_exchange& x, std::stri
       return x->refuse(problem_of(*why));
     send_command(x, id);
   };
-  if (!services_.account_worker.post(check, x->request.share))
+  if (!services_.pools.account_jobs.post(check, x->request.share))
     x->refuse(wrong(OVERLOADED, server_busy()));
 }
 
@@ -222,7 +222,7 @@ void message_handler::finish_read(const shared_exchange& x, const answer& reply)
 
 /// When the record was made on which an answer rests is read from the record, which waits.
 void message_handler::finish_with_stamp(const shared_exchange& x, const answer& reply) {
-  run_on(services_.store_worker, x, [this, reply](const exchange& y) {
+  run_on(services_.pools.short_reads, x, [this, reply](const exchange& y) {
     const auto& what = *y.where.found;
     auto address = catalogue_data::addresses_of(*what.info, *y.message).front();
     if (const auto written = wait_for_records(services_.access, address); !written)

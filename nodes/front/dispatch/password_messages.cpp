@@ -32,7 +32,7 @@ void log_password_use(const exchange& x, const std::string& account, bool has_su
 void serve_password(gateway& services, const shared_exchange& x, const std::string& account,
                     password_operation operation) {
   const auto by = password_origin(services, *x, account, own_network(x->request.peer));
-  run_on(services.account_worker, x,
+  run_on(services.pools.account_jobs, x,
          [&services, account, by, operation = std::move(operation)](const exchange& y) {
            auto client = services.client_for(by);
            nodes::authentication door{*client, services.key, services.time};

@@ -19,11 +19,11 @@ void log_password_use(const exchange& x, const std::string& account, bool has_su
 using password_operation
   = std::function<http_response(const std::string& account, nodes::authentication&)>;
 
-/// Responds with the result of `operation`, which runs on the account worker, and logs it.
+/// Responds with the result of `operation`, which runs in `account_jobs`, and logs it.
 void serve_password(gateway& services, const shared_exchange& x, const std::string& account,
                     password_operation operation);
 
-/// Responds to a request for a message that has `credential_fields`, on the account worker.
+/// Responds to a request for a message that has `credential_fields`, in `account_jobs`.
 void serve_password_message(gateway& services, const shared_exchange& x);
 
 } // namespace touchline::front

@@ -2,7 +2,6 @@
 
 #include "actors/runtime/duration_buckets.hpp"
 #include "nodes/front/client/guarded_client.hpp"
-#include "nodes/front/client/worker.hpp"
 #include "nodes/front/events/event_hub.hpp"
 #include "nodes/front/http/http_server.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
@@ -114,20 +113,6 @@ std::string without_times(std::string_view text) {
     out.append(line).push_back('\n');
   }
   return out;
-}
-
-void show_queue(caf::actor_system& system, std::string_view name, const worker& queue) {
-  auto& registry = system.metrics();
-  registry
-    .gauge_family("touchline", "front-queued-jobs", {"queue"}, "Jobs that wait in a gateway queue.")
-    ->get_or_add({{"queue", name}})
-    ->value(static_cast<int64_t>(queue.waiting()));
-  auto* refused = registry
-                    .counter_family("touchline", "front-refused-jobs", {"queue"},
-                                    "Jobs refused because a gateway queue was full.", "1", true)
-                    ->get_or_add({{"queue", name}});
-  if (const auto more = static_cast<int64_t>(queue.refused()) - refused->value(); more > 0)
-    refused->inc(more);
 }
 
 void front_metrics::set_gauges(const guarded_client& client, const server_statistics& server,

@@ -82,9 +82,4 @@ private:
   caf::telemetry::collector::prometheus node_collector_;
 };
 
-class worker;
-
-/// Updates the metrics of a worker's queue. For one thread at a time.
-void show_queue(caf::actor_system& system, std::string_view name, const worker& queue);
-
 } // namespace touchline::front

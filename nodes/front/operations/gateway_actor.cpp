@@ -106,24 +106,23 @@ void describe_clients(const gateway& services, const event_hub& events,
 }
 
 /// Returns the number of jobs that wait in all queues.
-uint64_t describe_queues(const gateway& services, const gateway_hooks& hooks,
-                         cluster::GatewayState& out) {
+uint64_t describe_queues(const gateway& services, cluster::GatewayState& out) {
   uint64_t waiting = 0;
-  const auto fill = [&waiting](auto& entry, const std::string& name, const worker& queue) {
-    entry.set_name(name);
-    entry.set_waiting(queue.waiting());
-    entry.set_refused(queue.refused());
-    waiting += entry.waiting();
+  const auto fill = [&waiting](auto& entry, const queue_status& queue) {
+    entry.set_name(queue.name);
+    entry.set_waiting(queue.waiting);
+    entry.set_refused(queue.refused);
+    waiting += queue.waiting;
   };
-  const auto add
-    = [&](const char* name, const worker& queue) { fill(*out.add_workers(), name, queue); };
-  services.each_worker(add);
-  hooks.each_worker(add);
-  services.queries.each([&](const std::string& name, const worker& pool) {
-    auto& entry = *out.add_query_pools();
-    fill(entry, name, pool);
-    entry.set_running(pool.running());
-  });
+  for (const auto& pool : services.pools.status())
+    for (const auto& queue : pool.queues)
+      fill(*out.add_workers(), queue);
+  for (const auto& pool : services.pools.query_status())
+    for (const auto& queue : pool.queues) {
+      auto& entry = *out.add_query_pools();
+      fill(entry, queue);
+      entry.set_running(queue.running);
+    }
   out.set_messages_in_flight(services.reads->under_way()
                              + (services.commands ? services.commands->under_way() : 0));
   return waiting;
@@ -177,7 +176,7 @@ void gateway_actor::note_request() {
   last_request_ms_.store(services_.time.steady_ms(), std::memory_order_relaxed);
 }
 
-/// A promise belongs to its actor's thread, so the workers send their replies back by number.
+/// A promise belongs to its actor's thread, so jobs send their replies back by number.
 caf::behavior gateway_actor::behaviour(caf::event_based_actor* self) {
   const auto open = std::make_shared<std::map<uint64_t, caf::response_promise>>();
   self->set_exit_handler([self, open](const caf::exit_msg& exit) {
@@ -221,7 +220,7 @@ void gateway_actor::serve(const cluster::GatewayRequest& x, const reply_callback
   const auto read = [&views = services_.views, asked = x.view(), then] {
     then(read_view_for_node(*views.reader(), asked));
   };
-  if (!services_.view_worker.post(read))
+  if (!services_.pools.view_reads.post(read))
     then(refusal_for_node({OVERLOADED, server_busy()}));
 }
 
@@ -254,7 +253,7 @@ cluster::Reply gateway_actor::status() const {
   describe_clients(services_, events_, state);
   describe_views(services_, state);
   auto& row = *out.mutable_actor();
-  row.set_mailbox(static_cast<uint32_t>(describe_queues(services_, hooks_, state)));
+  row.set_mailbox(static_cast<uint32_t>(describe_queues(services_, state)));
   row.set_node(services_.around.link->node());
   row.set_address(gateway_address(row.node()));
   row.set_kind(std::string{kind_of(row.address())});

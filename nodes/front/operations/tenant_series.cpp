@@ -85,7 +85,7 @@ void filter_tenant_series(gateway& services, gateway_hooks& hooks, const shared_
   const auto filter = [&services, &hooks, x, all, tenants, done] {
     done(with_series_of(*all, wait_for_named_tenants(services, hooks, *x, tenants)));
   };
-  if (tenants.empty() || !services.metrics_worker.post(filter, x->request.share))
+  if (tenants.empty() || !services.pools.metrics_filters.post(filter, x->request.share))
     done(with_series_of(*all, {}));
 }
 

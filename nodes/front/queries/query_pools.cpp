@@ -3,7 +3,6 @@
 #include "nodes/application/installed_application.hpp"
 #include "nodes/application/installed_queries.hpp"
 #include "nodes/front/http/common_phrases.hpp"
-#include "nodes/front/operations/front_metrics.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
 #include "touchline/query.hpp"
 
@@ -36,13 +35,22 @@ struct query_pools::watched_call : timed_call {
   bool is_running = false;
 };
 
-query_pools::query_pools(int64_t max_wait_ms) : max_wait_{max_wait_ms} {
+query_pools::query_pools(gateway_pools& pools, int64_t max_wait_ms)
+  : pools_{pools},
+    max_wait_{max_wait_ms} {
   for (const auto& pool : nodes::declared_query_pools(nodes::installed_application()))
-    workers_.try_emplace(pool.name, pool.max_waiting, pool.threads);
+    add_pool(pool);
   // The list of accounts uses the default pool in every application.
-  constexpr query_pool usual;
-  workers_.try_emplace(usual.name, usual.max_waiting, usual.threads);
+  add_pool({});
   watch_thread_.emplace(std::chrono::milliseconds{query_watch_ms}, [this] { refuse_overdue(); });
+}
+
+void query_pools::add_pool(const query_pool& pool) {
+  if (queues_.contains(pool.name))
+    return;
+  const auto name = "queries-" + std::string{pool.name};
+  queues_[pool.name]
+    = &pools_.queries.emplace_back(name).add_queue(name, pool.max_waiting, pool.threads);
 }
 
 std::optional<problem> query_pools::check_turn(time_point deadline) {
@@ -60,7 +68,7 @@ problem query_pools::why_not_queued() const {
 
 void query_pools::post(std::string_view pool, const job& run, const actors::share_key& share) {
   const auto deadline = std::chrono::steady_clock::now() + max_wait_;
-  if (!worker_of(pool).post([this, run, deadline] { run(check_turn(deadline)); }, share))
+  if (!queue_of(pool).post([this, run, deadline] { run(check_turn(deadline)); }, share))
     run(why_not_queued());
 }
 
@@ -69,7 +77,7 @@ void query_pools::post_timed(const query_pool& pool, timed_call call,
   const auto added = std::make_shared<watched_call>(
     watched_call{std::move(call), pool.timeout, std::chrono::steady_clock::now() + max_wait_});
   watch(added);
-  if (!worker_of(pool.name).post([this, added] { run_timed(added); }, share) && unwatch(added))
+  if (!queue_of(pool.name).post([this, added] { run_timed(added); }, share) && unwatch(added))
     added->refuse(why_not_queued());
 }
 
@@ -121,24 +129,16 @@ void query_pools::refuse_overdue() {
   }
 }
 
-worker& query_pools::worker_of(std::string_view pool) {
-  return workers_.at(pool);
-}
-
-void query_pools::each(const std::function<void(const std::string&, const worker&)>& visit) const {
-  for (const auto& [name, pool] : workers_)
-    visit("queries-" + std::string{name}, pool);
+job_queue& query_pools::queue_of(std::string_view pool) {
+  return *queues_.at(pool);
 }
 
 void query_pools::show_metrics(caf::actor_system& system) const {
-  each([&system](const std::string& name, const worker& pool) {
-    show_queue(system, name, pool);
-    system.metrics()
-      .gauge_family("touchline", "front-running-queries", {"queue"},
-                    "Busy threads of each query pool.")
-      ->get_or_add({{"queue", name}})
-      ->value(static_cast<int64_t>(pool.running()));
-  });
+  auto* running = system.metrics().gauge_family("touchline", "front-running-queries", {"queue"},
+                                                "Busy threads of each query pool.");
+  for (const auto& pool : pools_.query_status())
+    for (const auto& queue : pool.queues)
+      running->get_or_add({{"queue", queue.name}})->value(static_cast<int64_t>(queue.running));
   nodes::show_total(system, "front-expired-queries",
                     "Queries refused because they had waited too long for a thread.", expired_);
   nodes::show_total(system, "front-timed-out-queries",
@@ -151,7 +151,7 @@ void query_pools::show_metrics(caf::actor_system& system) const {
 
 void query_pools::close() {
   is_closed_ = true;
-  for (auto& [name, pool] : workers_)
+  for (auto& pool : pools_.queries)
     pool.close();
   watch_thread_.reset();
 }

@@ -1,8 +1,8 @@
-// The threads on which a gateway runs queries.
+// Runs queries on a gateway's pools, within their time limits.
 #pragma once
 
 #include "nodes/access/periodic_thread.hpp"
-#include "nodes/front/client/worker.hpp"
+#include "nodes/front/dispatch/gateway_pools.hpp"
 #include "nodes/front/http/problem.hpp"
 
 #include <caf/fwd.hpp>
@@ -46,13 +46,15 @@ struct timed_call {
   std::stop_source stop;
 };
 
-/// A worker for each `query_pool` of the installed application. Thread safe.
+/// Thread safe.
 class query_pools {
 public:
   /// Runs a query, unless it gets a reason to refuse it.
   using job = std::function<void(const std::optional<problem>& refused)>;
 
-  explicit query_pools(int64_t max_wait_ms = max_query_wait_ms);
+  /// Adds a pool for each `query_pool` of the installed application. `pools` must outlive it.
+  explicit query_pools(gateway_pools& pools, int64_t max_wait_ms = max_query_wait_ms);
+  ~query_pools() { close(); }
 
   /// Calls `run` once: on the pool, or at once if its queue is full.
   void post(std::string_view pool, const job& run, const actors::share_key& share = {});
@@ -61,11 +63,8 @@ public:
   /// the pool's threads are stuck.
   void post_timed(const query_pool& pool, timed_call call, const actors::share_key& share = {});
 
-  /// The worker of a pool that a query uses, for other jobs that must share its threads.
-  worker& worker_of(std::string_view pool);
-
-  /// Visits the pools, with their names in metrics: "queries-default".
-  void each(const std::function<void(const std::string& name, const worker&)>& visit) const;
+  /// The queue of a pool that a query uses, for other jobs that must share its threads.
+  job_queue& queue_of(std::string_view pool);
 
   /// For the metrics: the stream of a route has failed after its response began.
   void count_aborted_stream() { ++aborted_streams_; }
@@ -80,6 +79,7 @@ private:
   struct watched_call;
   using shared_call = std::shared_ptr<watched_call>;
 
+  void add_pool(const query_pool& pool);
   std::optional<problem> check_turn(time_point deadline);
   problem why_not_queued() const;
   void run_timed(const shared_call& call);
@@ -88,6 +88,7 @@ private:
   bool unwatch(const shared_call& call);
   void refuse_overdue();
 
+  gateway_pools& pools_;
   const std::chrono::milliseconds max_wait_;
   std::atomic<bool> is_closed_ = false;
   std::atomic<uint64_t> expired_ = 0;
@@ -95,7 +96,7 @@ private:
   std::atomic<uint64_t> timed_out_ = 0;
   std::mutex mutex_;
   std::set<shared_call> watched_;
-  std::map<std::string_view, worker> workers_;
+  std::map<std::string_view, job_queue*> queues_;
   std::optional<nodes::periodic_thread> watch_thread_;
 };
 

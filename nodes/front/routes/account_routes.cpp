@@ -50,7 +50,7 @@ void add_account_routes(route_list& routes, gateway& services, first_account& fi
     return json_response(out);
   };
   routes.add({"GET", "/v1/first-account", "first-account.get", permission::anyone,
-              on_worker(services.store_worker, state),
+              on_queue(services.pools.short_reads, state),
               route_description{
                 .summary = "Check whether the first account still has to be created",
                 .response = {"FirstAccountState", json_schema::first_account_state_schema()}}});
@@ -64,7 +64,7 @@ void add_account_routes(route_list& routes, gateway& services, first_account& fi
   };
   routes.add(
     {"POST", "/v1/first-account", "first-account.create", permission::anyone,
-     on_worker(services.account_worker, create),
+     on_queue(services.pools.account_jobs, create),
      route_description{.summary = "Create the first operator account, using the set-up code",
                        .request = {"FirstAccount", credentials_schema(first_account_fields())},
                        .response = {"Token"}}});

@@ -246,9 +246,9 @@ void add_cluster_routes(route_list& routes, gateway& services) {
   const auto resource = std::make_shared<cluster_resource>(services);
   const auto add
     = [&](const std::string& name, cluster_resource::question ask, route_description description) {
-        auto handler = on_worker(services.operator_worker,
-                                 [resource, ask, allowed = description.parameters](
-                                   const exchange& x) { return resource->get(x, ask, allowed); });
+        auto handler = on_queue(services.pools.operator_questions,
+                                [resource, ask, allowed = description.parameters](
+                                  const exchange& x) { return resource->get(x, ask, allowed); });
         routes.add({"GET", "/v1/cluster/" + name, "cluster." + name, permission::operators,
                     std::move(handler), std::move(description)});
       };

@@ -68,7 +68,7 @@ void add_flow_routes(route_list& routes, gateway& services, gateway_hooks& hooks
       [&](const std::string& address) { return shows_steps(hooks, *x.holder, address); });
   };
   routes.add({"GET", "/v1/flows/{id}", "flow.get", permission::signed_in,
-              on_worker(services.flow_worker, std::move(get)),
+              on_queue(services.pools.flow_reads, std::move(get)),
               route_description{.summary = "Get the state and steps of a flow",
                                 .parameters
                                 = {{"id", "path", "The ID of the command that started the flow"}},

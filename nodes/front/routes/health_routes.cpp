@@ -62,17 +62,15 @@ void add_health_routes(route_list& routes, gateway& services, gateway_hooks& hoo
     x->respond(uncached_text("ok\n"));
   });
   add("metrics", [&services, &hooks, &events, &webhooks](const shared_exchange& x) {
-    auto text = services.metrics.text(
-      services.client, services.server ? services.server() : server_statistics{},
-      events.statistics(), [&](caf::actor_system& system) {
-        const worker_visitor show = std::bind_front(show_queue, std::ref(system));
-        services.each_worker(show);
-        hooks.each_worker(show);
-        services.views.show_metrics(system);
-        services.queries.show_metrics(system);
-        webhooks.show_metrics(system);
-        hooks.show_metrics(system);
-      });
+    auto text = services.metrics.text(services.client,
+                                      services.server ? services.server() : server_statistics{},
+                                      events.statistics(), [&](caf::actor_system& system) {
+                                        services.pools.show_metrics(system);
+                                        services.views.show_metrics(system);
+                                        services.queries.show_metrics(system);
+                                        webhooks.show_metrics(system);
+                                        hooks.show_metrics(system);
+                                      });
     filter_tenant_series(services, hooks, x, std::move(text), [x](std::string shown) {
       x->respond(uncached_text(std::move(shown), "text/plain; version=0.0.4; charset=utf-8"));
     });

@@ -64,7 +64,7 @@ public:
       if (accounts.empty())
         accounts.emplace_back().set_account(decoy_account(request.user));
       auto job = [this, x, request, accounts] { answer_attempt(x, request, accounts); };
-      if (!services_.account_worker.post(std::move(job), x->request.share))
+      if (!services_.pools.account_jobs.post(std::move(job), x->request.share))
         x->refuse(wrong(OVERLOADED, server_busy()));
     });
   }
@@ -142,7 +142,7 @@ private:
       std::this_thread::sleep_until(std::min(due, x->began + longest_refusal));
       x->respond(response_of(why));
     };
-    if (!pauses_.post(hold_back, x->request.share))
+    if (!services_.pools.sign_in_delays.post(hold_back, x->request.share))
       x->refuse(wrong(OVERLOADED, server_busy()));
   }
 
@@ -150,8 +150,6 @@ private:
   static constexpr std::chrono::seconds longest_refusal{4};
 
   gateway& services_;
-  /// Holds refusals back, so that the account worker need not wait.
-  worker pauses_;
   email_directory directory_;
 };
 

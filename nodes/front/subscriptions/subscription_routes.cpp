@@ -104,17 +104,19 @@ subscription_routes::subscription_routes(route_list& routes, gateway& services,
   };
   const named_schema one{"DurableSubscription", object_of(subscription_fields())};
   const named_schema position{"SubscriptionPosition", object_of(position_fields())};
-  add("POST", "", "create", serve_on(creator_, &self::create),
+  auto& scans = services.pools.subscription_scans;
+  auto& others = services.pools.subscription_jobs;
+  add("POST", "", "create", serve_on(scans, &self::create),
       {.summary = "Create a durable subscription",
        .request = {"NewSubscription", object_of(new_subscription_fields(), {"filter", "start"})},
        .status = "201",
        .response = one});
-  add("GET", "", "list", serve_on(manager_, &self::list),
+  add("GET", "", "list", serve_on(others, &self::list),
       {.summary = "List your subscriptions, or all of a tenant that you administer",
        .response = {"DurableSubscriptions", json_schema::subscription_list_schema()}});
-  add("GET", "/{name}", "get", serve_on(manager_, &self::get),
+  add("GET", "/{name}", "get", serve_on(others, &self::get),
       {.summary = "Get a subscription's position and lag", .response = one});
-  add("DELETE", "/{name}", "delete", serve_on(manager_, &self::remove),
+  add("DELETE", "/{name}", "delete", serve_on(others, &self::remove),
       {.summary = "Delete a subscription", .response = one});
   add(
     "GET", "/{name}/events", "events", [this](const shared_exchange& x) { post_pull(x, true); },
@@ -124,22 +126,16 @@ subscription_routes::subscription_routes(route_list& routes, gateway& services,
         {"wait_ms", "query", "How long to wait if there are none, up to 10,000", "integer"},
         {"after", "query", "A position to read after, instead of the acknowledged one", "integer"}},
      .response = {"EventPage", json_schema::event_page_schema()}});
-  add("POST", "/{name}/acknowledgements", "acknowledge", serve_on(manager_, &self::acknowledge),
+  add("POST", "/{name}/acknowledgements", "acknowledge", serve_on(others, &self::acknowledge),
       {.summary = "Acknowledge all events up to a position", .request = position, .response = one});
-  add("POST", "/{name}/replay", "replay", serve_on(creator_, &self::replay),
+  add("POST", "/{name}/replay", "replay", serve_on(scans, &self::replay),
       {.summary = "Go back to a position, to get the events after it again",
        .request = position,
        .response = one});
 }
 
-void subscription_routes::close() {
-  waiting_.close();
-  for (auto* x : {&reader_, &creator_, &manager_})
-    x->close();
-}
-
-route_handler subscription_routes::serve_on(worker& who, handler handle) {
-  return on_worker(who, [this, handle](const exchange& x) {
+route_handler subscription_routes::serve_on(job_queue& queue, handler handle) {
+  return on_queue(queue, [this, handle](const exchange& x) {
     auto out = read_subscription_query(x).and_then(
       [&](const subscription_query& query) { return (this->*handle)(x, query); });
     return out ? std::move(*out) : response_of(out.error());
@@ -242,7 +238,7 @@ void subscription_routes::post_pull(const shared_exchange& x, bool may_wait) {
     nodes::show_gauge(services_.access.system(), "front-pulls-waiting",
                       "Requests that wait for a subscription's next events.", waiting_.size());
   };
-  if (!reader_.post(job, x->request.share))
+  if (!services_.pools.subscription_reads.post(job, x->request.share))
     x->refuse(wrong(OVERLOADED, server_busy()));
 }
 

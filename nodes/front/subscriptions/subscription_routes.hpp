@@ -20,17 +20,17 @@ inline constexpr uint64_t max_pull_wait_ms = 10'000;
 /// Thread safe.
 class subscription_routes {
 public:
-  /// The arguments must outlive it.
+  /// The arguments must outlive it, and the gateway's pools must close before it is destroyed.
   subscription_routes(route_list& routes, gateway& services, gateway_hooks& hooks);
 
-  /// Answers the requests that wait, and takes no more.
-  void close();
+  /// Resumes the requests that wait for events, and lets no more wait.
+  void close() { waiting_.close(); }
 
 private:
   using outcome = tl::expected<http_response, problem>;
   using handler = outcome (subscription_routes::*)(const exchange&, const subscription_query&);
 
-  route_handler serve_on(worker& who, handler handle);
+  route_handler serve_on(job_queue& queue, handler handle);
   outcome create(const exchange& x, const subscription_query& query);
   outcome list(const exchange& x, const subscription_query& query);
   outcome get(const exchange& x, const subscription_query& query);
@@ -45,12 +45,6 @@ private:
 
   gateway& services_;
   gateway_hooks& hooks_;
-  /// Reads pages, so that they delay no other request.
-  worker reader_{max_waiting_short_jobs};
-  /// Creates and replays subscriptions, which scans the store.
-  worker creator_;
-  /// For everything else.
-  worker manager_{max_waiting_short_jobs};
   waiting_pulls waiting_{services_};
 };
 

@@ -27,7 +27,9 @@ public:
     : runtime_{runtime},
       lease_{lease_ms},
       replicas_{runtime.replicas ? access_through_replicas(runtime.access, *runtime.replicas)
-                                 : nullptr} {}
+                                 : nullptr},
+      at_leaders_{runtime.pools.lookups, "lookups"},
+      at_replicas_{runtime.pools.lookups, "replica-lookups"} {}
 
   static outcome unavailable() { return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())}; }
 
@@ -89,8 +91,11 @@ private:
 
   /// Each level has its own, so that visitors do not queue behind lookups that wait for a leader.
   struct queue {
+    queue(thread_pool& pool, const char* name)
+      : jobs{pool.add_queue(name, max_waiting_lookups, max_lookup_threads)} {}
+
+    job_queue& jobs;
     std::size_t callers = 0;
-    worker jobs{max_waiting_lookups, max_lookup_threads};
   };
 
   queue& queue_at(consistency level) {

@@ -71,44 +71,41 @@ webhook_routes::webhook_routes(route_list& routes, gateway& services, webhook_se
     routes.add({method, "/v1/webhooks" + path, "webhooks." + name, permission::signed_in,
                 std::move(handle), std::move(description)});
   };
-  const auto on = [this](worker& who, handler handle) {
-    return on_worker(who, [this, handle](const exchange& x) { return serve(x, handle); });
+  const auto on = [this](job_queue& queue, handler handle) {
+    return on_queue(queue, [this, handle](const exchange& x) { return serve(x, handle); });
   };
   const auto start_test = [this](const shared_exchange& x) {
     if (!sender_.start_test([this, x] { x->respond(serve(*x, &self::test)); }, x->request.share))
       x->refuse(wrong(OVERLOADED, server_busy()));
   };
   const auto one = json_schema::webhook_schema();
-  add("GET", "", "list", on(manager_, &self::list),
+  auto& scans = services.pools.subscription_scans;
+  auto& others = services.pools.subscription_jobs;
+  add("GET", "", "list", on(others, &self::list),
       {.summary = "List a tenant's webhooks, and the hosts that they may call",
        .response = json_schema::webhook_list_schema()});
-  add("POST", "", "create", on(creator_, &self::create),
+  add("POST", "", "create", on(scans, &self::create),
       {.summary = "Create a webhook, and get its secret",
        .request = json_schema::new_webhook_schema(),
        .status = "201",
        .response = one});
-  add("GET", "/{name}", "get", on(manager_, &self::get),
+  add("GET", "/{name}", "get", on(others, &self::get),
       {.summary = "Get a webhook and its recent deliveries", .response = one});
-  add("PATCH", "/{name}", "update", on(manager_, &self::update),
+  add("PATCH", "/{name}", "update", on(others, &self::update),
       {.summary = "Pause or resume a webhook, or change its URL, content type or chat",
        .request = json_schema::webhook_change_schema(),
        .response = one});
-  add("DELETE", "/{name}", "delete", on(manager_, &self::remove),
+  add("DELETE", "/{name}", "delete", on(others, &self::remove),
       {.summary = "Delete a webhook", .response = one});
-  add("POST", "/{name}/replay", "replay", on(creator_, &self::replay),
+  add("POST", "/{name}/replay", "replay", on(scans, &self::replay),
       {.summary = "Send the events after a position again",
        .request = {"WebhookPosition", json_schema::object_of(position_fields())},
        .response = one});
-  add("POST", "/{name}/secret", "secret", on(manager_, &self::rotate),
+  add("POST", "/{name}/secret", "secret", on(others, &self::rotate),
       {.summary = "Replace a webhook's secret. The old one also signs for another 24 hours",
        .response = one});
   add("POST", "/{name}/test", "test", start_test,
       {.summary = "Send a signed test event", .response = json_schema::delivery_schema()});
-}
-
-void webhook_routes::close() {
-  creator_.close();
-  manager_.close();
 }
 
 http_response webhook_routes::serve(const exchange& x, handler handle) {

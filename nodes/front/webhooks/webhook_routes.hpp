@@ -10,11 +10,8 @@ namespace touchline::front {
 /// Thread safe.
 class webhook_routes {
 public:
-  /// The arguments must outlive it.
+  /// The arguments must outlive it, and the gateway's pools must close before it is destroyed.
   webhook_routes(route_list& routes, gateway& services, webhook_sender& sender);
-
-  /// Answers the requests that wait, and takes no more.
-  void close();
 
 private:
   using outcome = tl::expected<nlohmann::json, problem>;
@@ -37,9 +34,6 @@ private:
 
   gateway& services_;
   webhook_sender& sender_;
-  /// Creates webhooks, which scans the store.
-  worker creator_;
-  worker manager_{max_waiting_short_jobs};
 };
 
 } // namespace touchline::front

@@ -32,7 +32,8 @@ hosting_records::hosting_records(gateway& runtime, lookup_cache& cache)
   : runtime_{runtime},
     cache_{cache},
     configured_{hosting_settings_of(runtime).quotas},
-    is_in_use_{hosting_settings_of(runtime).is_present} {
+    is_in_use_{hosting_settings_of(runtime).is_present},
+    searches_{runtime.pools.lookups.add_queue("hosting-searches")} {
   runtime.views.watch({std::string{actors::league_hosting::kind}},
                       [this](const std::string& address, const Record*) {
                         if (address.empty())
@@ -43,16 +44,20 @@ hosting_records::hosting_records(gateway& runtime, lookup_cache& cache)
 
 /// Asks for one address, at the start and whenever records of the logs may have been missed.
 void hosting_records::search_for_records() {
-  if (is_in_use_)
+  if (is_in_use_ || is_search_queued_.exchange(true))
     return;
-  // If the queue is full, the search that waits does the work.
-  searcher_.post([this] {
+  const auto search = [this] {
+    is_search_queued_ = false;
     const auto found
       = runtime_.access.store().addresses(std::string{actors::league_hosting::kind} + '/', {}, 1);
     if (found && !found->empty())
       is_in_use_ = true;
     (found ? has_searched_ : has_search_failed_) = true;
-  });
+  };
+  if (searches_.post(search))
+    return;
+  is_search_queued_ = false;
+  has_search_failed_ = true;
 }
 
 bool hosting_records::is_unused() {

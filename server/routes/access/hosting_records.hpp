@@ -3,7 +3,7 @@
 #pragma once
 
 #include "messages/league/administration/hosting.hpp"
-#include "nodes/front/client/worker.hpp"
+#include "nodes/front/client/thread_pool.hpp"
 #include "nodes/front/views/lookup_cache.hpp"
 
 #include <atomic>
@@ -16,7 +16,8 @@ public:
   /// See `actors::read_hosting_terms`.
   using result = lookup<LeagueHosting>::result;
 
-  /// Construct it before the gateway's views start. The arguments must outlive it.
+  /// Construct it before the gateway's views start. The arguments must outlive it, and the
+  /// gateway must close before it is destroyed.
   hosting_records(gateway& runtime, lookup_cache& cache);
 
   /// True if no league can have a quota or a suspension.
@@ -35,8 +36,6 @@ public:
   /// The section `hosting.quotas`.
   const LeagueQuotas& configured() const noexcept { return configured_; }
 
-  void close() { searcher_.close(); }
-
 private:
   void search_for_records();
   result unless_unused(const result& found) const;
@@ -49,7 +48,8 @@ private:
   std::atomic<bool> is_in_use_;
   std::atomic<bool> has_searched_ = false;
   std::atomic<bool> has_search_failed_ = false;
-  worker searcher_{1, 1};
+  std::atomic<bool> is_search_queued_ = false;
+  job_queue& searches_;
 };
 
 } // namespace touchline::front

@@ -293,11 +293,11 @@ std::optional<refusal> check_entry_command(const exchange& x) {
 
 void add_entry_routes(route_list& routes, league_services& services) {
   const auto handler = std::make_shared<entry_handler>(services);
-  auto& pool = services.base.queries.worker_of(query_pool{}.name);
+  auto& pool = services.base.queries.queue_of(query_pool{}.name);
   constexpr route_parameter pyramid{"pyramid", "path", "The league's key, such as en"};
   routes.add(
     {"GET", "/v1/pyramids/{pyramid}/open-entry-forms", "entry.forms", permission::anyone,
-     on_worker(pool, std::bind_front(&entry_handler::list_forms, handler)),
+     on_queue(pool, std::bind_front(&entry_handler::list_forms, handler)),
      route_description{.summary = "List a league's open entry forms, even if it is private",
                        .parameters = {pyramid},
                        .response = {"EntryForms"},
@@ -307,7 +307,7 @@ void add_entry_routes(route_list& routes, league_services& services) {
     json_schema::object_of({{"mail", json_schema::text("The address that the link is for.")}})};
   routes.add(
     {"POST", "/v1/pyramids/{pyramid}/entry-forms/{form}/applications", "entry.send",
-     permission::anyone, on_worker(pool, std::bind_front(&entry_handler::apply, handler)),
+     permission::anyone, on_queue(pool, std::bind_front(&entry_handler::apply, handler)),
      route_description{.summary = "Apply to enter a team, and get a confirmation link by email",
                        .parameters = {pyramid, {"form", "path", "The form's number", "integer"}},
                        .request = {"ApplicationRequest", credentials_schema(application_fields)},
@@ -316,7 +316,7 @@ void add_entry_routes(route_list& routes, league_services& services) {
     = [&](const char* path, const char* name, entry_link_use use, const char* summary) {
         routes.add(
           {"POST", path, name, permission::anyone,
-           on_worker(pool, std::bind_front(&entry_handler::follow_link, handler, use)),
+           on_queue(pool, std::bind_front(&entry_handler::follow_link, handler, use)),
            route_description{.summary = summary,
                              .request = {"ApplicationLink", credentials_schema(entry_link_fields)},
                              .response = {"EntryApplication"},

@@ -14,8 +14,8 @@ history_services::history_services(nodes::league_access& access, query_pools& po
   : history{access.store()},
     minutes{access.store(), max_minutes_cache_bytes},
     access_{access},
-    history_thread_{pools.worker_of(history_pool.name)} {
-  history_thread_.post([this] { find_old_leagues(); });
+    history_jobs_{pools.queue_of(history_pool.name)} {
+  history_jobs_.post([this] { find_old_leagues(); });
 }
 
 void history_services::find_old_leagues() {
@@ -53,7 +53,7 @@ void history_services::preload(std::vector<std::string> pyramids) {
     if (!history.read(query))
       return;
   }
-  history_thread_.post([this, rest = std::move(pyramids)]() mutable { preload(std::move(rest)); });
+  history_jobs_.post([this, rest = std::move(pyramids)]() mutable { preload(std::move(rest)); });
 }
 
 void history_services::show_metrics(caf::actor_system& system) const {

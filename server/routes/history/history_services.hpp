@@ -45,7 +45,7 @@ private:
   void preload(std::vector<std::string> pyramids);
 
   nodes::league_access& access_;
-  worker& history_thread_;
+  job_queue& history_jobs_;
 };
 
 } // namespace touchline::front

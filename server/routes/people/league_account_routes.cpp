@@ -102,7 +102,7 @@ void add_league_account_routes(route_list& routes, league_services& services) {
   routes.add({"GET", "/v1/accounts", "account.list", permission::signed_in,
               std::bind_front(serve_account_list, std::ref(base)), std::move(list)});
 
-  const auto links = on_worker(services.league_reader, [&base, &services](const exchange& x) {
+  const auto links = on_queue(services.league_reads, [&base, &services](const exchange& x) {
     // Only a node's own router knows the revision.
     const auto& router = base.around.routes ? *base.around.routes : base.access.routes();
     return answer_links(

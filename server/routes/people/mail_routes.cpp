@@ -123,7 +123,7 @@ void add_password_reset_routes(route_list& routes, gateway& services) {
 void add_mail_routes(route_list& routes, gateway& services) {
   add_password_reset_routes(routes, services);
 
-  const auto link = on_worker(services.account_worker, [&services](const exchange& x) {
+  const auto link = on_queue(services.pools.account_jobs, [&services](const exchange& x) {
     return answer_mail_link(x.request, x.path.field("key"), services.key,
                             *services.client_for(x.sender()));
   });

@@ -45,7 +45,7 @@ people_cache::people_cache(gateway& runtime) : runtime_{runtime} {
   const auto watch = [this, is_queued, forget](const std::string& address, const Record* record) {
     if (record && !record->ends_entity() && address != actors::erasure_ledger_address)
       return;
-    if (!is_queued->exchange(true) && !runtime_.queries.worker_of(people_pool.name).post(forget))
+    if (!is_queued->exchange(true) && !runtime_.queries.queue_of(people_pool.name).post(forget))
       *is_queued = false;
   };
   runtime.views.watch(

@@ -282,7 +282,7 @@ custom_route person_route(league_services& services, const std::string& rest, co
     Message asked;
     if (auto read = read_fields(x->path, x->request, has_body, asked); !read)
       return x->refuse(read.error());
-    run_on(services.base.queries.worker_of(people_pool.name), x,
+    run_on(services.base.queries.queue_of(people_pool.name), x,
            [&services, handle, asked](const exchange& running) {
              auto out = run_people_request(handle, asked, services, running);
              return out ? std::move(*out) : response_of(out.error());

@@ -228,25 +228,25 @@ void add_sign_up_routes(route_list& routes, gateway& services) {
   if (!nodes::league_settings_in(services.config.application).hosting.sign_up)
     return;
   const auto handler = std::make_shared<sign_up_handler>(services);
-  auto& pool = services.queries.worker_of(query_pool{}.name);
+  auto& pool = services.queries.queue_of(query_pool{}.name);
   // Finding a free key takes many reads, which must not hold up other people's sign-ins.
-  auto& slow_pool = services.queries.worker_of(league_pool.name);
+  auto& slow_pool = services.queries.queue_of(league_pool.name);
   const named_schema pending{
     "PendingSignUp",
     json_schema::object_of({{"mail", json_schema::text("The address that the link is for.")}})};
   routes.add(
     {"POST", "/v1/sign-up", "sign-up.start", permission::anyone,
-     on_worker(pool, std::bind_front(&sign_up_handler::start, handler)),
+     on_queue(pool, std::bind_front(&sign_up_handler::start, handler)),
      route_description{.summary = "Email a link with which its recipient can create a league",
                        .request = {"SignUpRequest", credentials_schema(sign_up_fields)},
                        .response = pending}});
   routes.add({"POST", "/v1/sign-up/check", "sign-up.check", permission::anyone,
-              on_worker(pool, std::bind_front(&sign_up_handler::check, handler)),
+              on_queue(pool, std::bind_front(&sign_up_handler::check, handler)),
               route_description{.summary = "Check that a sign-up link is valid, without using it",
                                 .request = {"SignUpLink", credentials_schema(sign_up_link_fields)},
                                 .response = pending}});
   routes.add({"POST", "/v1/sign-up/confirmation", "sign-up.confirm", permission::anyone,
-              on_worker(slow_pool, std::bind_front(&sign_up_handler::confirm, handler)),
+              on_queue(slow_pool, std::bind_front(&sign_up_handler::confirm, handler)),
               route_description{
                 .summary = "Create a league and its administrator, and sign in",
                 .request = {"SignUpConfirmation", credentials_schema(sign_up_confirmation_fields)},

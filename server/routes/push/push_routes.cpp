@@ -230,7 +230,7 @@ private:
 void add_push_routes(route_list& routes, league_services& services) {
   using json_schema::object_of;
   const auto handler = std::make_shared<push_handler>(services);
-  auto& pool = services.base.queries.worker_of(query_pool{}.name);
+  auto& pool = services.base.queries.queue_of(query_pool{}.name);
   const named_schema key{
     "AlertKey",
     object_of({{"key", json_schema::text("Base64 for URLs. Empty if alerts are turned off.")}})};
@@ -241,14 +241,14 @@ void add_push_routes(route_list& routes, league_services& services) {
               route_description{.summary = "Get the server's public key for Web Push (VAPID)",
                                 .response = key}});
   routes.add({"POST", "/v1/alerts/subscription", "alerts.subscribe", permission::anyone,
-              on_worker(pool, std::bind_front(&push_handler::subscribe, handler)),
+              on_queue(pool, std::bind_front(&push_handler::subscribe, handler)),
               route_description{.summary = "Turn on or renew a browser's alerts for a team. A "
                                            "private league needs a token or a team link",
                                 .request = {"AlertRequest", credentials_schema(alert_fields)},
                                 .response = receipt}});
   routes.add(
     {"POST", "/v1/alerts/cancellation", "alerts.cancel", permission::anyone,
-     on_worker(pool, std::bind_front(&push_handler::unsubscribe, handler)),
+     on_queue(pool, std::bind_front(&push_handler::unsubscribe, handler)),
      route_description{.summary = "Turn off a browser's alerts for a team",
                        .request = receipt,
                        .response = {"AlertCancellation", object_of({{"removed", removed}})}}});

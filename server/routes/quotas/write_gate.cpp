@@ -64,6 +64,12 @@ std::string league_changed_by(const exchange& x) {
 
 } // namespace
 
+write_gate::write_gate(gateway& runtime, hosting_records& records)
+  : runtime_{runtime},
+    records_{records},
+    checks_{runtime.pools.tenants.add_queue("quota-checks", max_waiting_quota_checks,
+                                            max_quota_threads)} {}
+
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 void write_gate::admit_command(const shared_exchange& x, std::function<void()> then) {
   if (records_.is_unused())
@@ -145,7 +151,7 @@ void write_gate::check_next(const std::string& pyramid) {
     const auto wanted = std::move(changes.front());
     changes.pop_front();
     lock.unlock();
-    if (checker_.post([this, pyramid, wanted] { check(pyramid, wanted); }))
+    if (checks_.post([this, pyramid, wanted] { check(pyramid, wanted); }))
       return;
     ++overloaded_;
     wanted.x->refuse(wrong(OVERLOADED, server_busy()));

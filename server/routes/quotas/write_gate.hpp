@@ -26,8 +26,8 @@ inline constexpr std::size_t max_storage_estimates = 8'192;
 /// Thread safe.
 class write_gate {
 public:
-  /// The arguments must outlive it.
-  write_gate(gateway& runtime, hosting_records& records) : runtime_{runtime}, records_{records} {}
+  /// The arguments must outlive it, and the gateway must close before it is destroyed.
+  write_gate(gateway& runtime, hosting_records& records);
 
   /// For a command that the caller has the permission for: calls `then`, or refuses the exchange.
   void admit_command(const shared_exchange& x, std::function<void()> then);
@@ -40,9 +40,7 @@ public:
   std::optional<refusal> check_room(const Grant& who, const std::string& pyramid,
                                     const quota_demand& demand);
 
-  const worker& queue() const noexcept { return checker_; }
   void show_metrics(caf::actor_system& system) const;
-  void close() { checker_.close(); }
 
 private:
   struct change {
@@ -66,6 +64,7 @@ private:
 
   gateway& runtime_;
   hosting_records& records_;
+  job_queue& checks_;
   std::atomic<uint64_t> over_quota_ = 0;
   std::atomic<uint64_t> suspended_ = 0;
   std::atomic<uint64_t> overloaded_ = 0;
@@ -74,7 +73,6 @@ private:
   /// A league has an entry while one of its changes is being checked or carried out.
   std::map<std::string, std::deque<change>> waiting_;
   actors::recent_table<storage_estimate> estimates_{max_storage_estimates};
-  worker checker_{max_waiting_quota_checks, max_quota_threads};
 };
 
 } // namespace touchline::front

@@ -291,7 +291,7 @@ std::vector<route_parameter> import_route_parameters() {
 void add_import_routes(route_list& routes, league_services& services) {
   routes.add(
     {"POST", "/v1/imports", "season.import", permission::signed_in,
-     on_worker(services.importer, std::bind_front(serve_import, std::ref(services))),
+     on_queue(services.imports, std::bind_front(serve_import, std::ref(services))),
      route_description{
        .summary = "Import or update a season from a football.json, CSV, XLSX or Football.TXT file",
        .parameters = import_route_parameters(),

@@ -437,7 +437,7 @@ http_response serve_joined_leagues(league_services& services, const exchange& x)
 void add_join_routes(route_list& routes, league_services& services) {
   constexpr route_parameter pyramid_in_path{"pyramid", "path", "The league's key"};
   const auto serve
-    = on_worker(services.league_reader, std::bind_front(serve_joined_leagues, std::ref(services)));
+    = on_queue(services.league_reads, std::bind_front(serve_joined_leagues, std::ref(services)));
   routes.add({"POST", "/v1/pyramids/{pyramid}/joined-leagues", "league.join", permission::signed_in,
               serve,
               route_description{.summary = "Add another league's divisions to this league",

@@ -114,8 +114,8 @@ void league_homes::find(const std::string& pyramid, const Grant& who, callback d
       return done(
         tl::unexpected{rules->is_suspended ? suspended_league(who) : private_league(who)});
     std::unique_lock guard{mutex_};
-    if (thread_.post([this, pyramid] { answer_callers(pyramid); },
-                     runtime_.tenants.visitors_of(pyramid)))
+    if (reads_.post([this, pyramid] { answer_callers(pyramid); },
+                    runtime_.tenants.visitors_of(pyramid)))
       return waiting_[pyramid].push_back({who, done});
     guard.unlock();
     done(tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});

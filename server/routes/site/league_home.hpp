@@ -30,18 +30,16 @@ class league_homes {
 public:
   using callback = std::function<void(tl::expected<LeagueHome, problem>)>;
 
-  /// The arguments must outlive it. Entities are read at `level`.
+  /// The arguments must outlive it, and the gateway must close before it is destroyed. Entities
+  /// are read at `level`.
   league_homes(gateway& runtime, league_directory& directory, consistency level,
                publications& published)
     : runtime_{runtime},
       directory_{directory},
       level_{level},
-      published_{published} {}
-
-  /// Finishes the reads that wait. Later ones fail at once.
-  void close() { thread_.close(); }
-
-  const worker& queue() const noexcept { return thread_; }
+      published_{published},
+      reads_{runtime.pools.visitors.add_queue(
+        level == consistency::replica ? "replica-homes" : "homes", max_waiting_homes)} {}
 
   /// Calls `done` at once or later, on any thread, with what `who` may see; `Grant{}` is a visitor.
   /// The problem is NOT_FOUND for a league that does not exist or was removed, and for a key that
@@ -63,10 +61,10 @@ private:
   league_directory& directory_;
   const consistency level_;
   publications& published_;
+  job_queue& reads_;
   std::mutex mutex_;
   /// By league, until its read begins.
   std::map<std::string, std::vector<caller>> waiting_;
-  worker thread_{max_waiting_homes};
 };
 
 } // namespace touchline::front

@@ -142,8 +142,8 @@ void add_league_list_route(route_list& routes, league_services& services) {
   routes
     .add(
       {"GET", "/v1/leagues", "league.list", permission::reader,
-       on_worker(services.base.queries.worker_of(query_pool{}.name),
-                 std::bind_front(serve_league_list, std::ref(services))),
+       on_queue(services.base.queries.queue_of(query_pool{}.name),
+                std::bind_front(serve_league_list, std::ref(services))),
        route_description{
          .summary
          = "List the divisions and cups that have a season, grouped by league, one page at a time",

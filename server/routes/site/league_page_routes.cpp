@@ -114,8 +114,8 @@ void serve_league_page(league_services& services, const shared_exchange& x) {
   // The page is sent without content rather than wait for a leader or refuse the visitor.
   if ((!base.replicas && base.access.partition_without_leader())
       || base.count_request(*x, std::nullopt) != 0
-      || !services.page_writer.post([&services, x] { x->respond(write_page(services, *x)); },
-                                    x->request.share))
+      || !services.pages.post([&services, x] { x->respond(write_page(services, *x)); },
+                              x->request.share))
     x->respond(page_without_content(services, *x));
 }
 
@@ -132,10 +132,9 @@ void add_league_page_routes(route_list& routes, league_services& services) {
   std::string address = "/league/{league}";
   for (int parts = 2; parts <= max_address_parts; ++parts, address += "/{more}")
     add_page(address);
-  routes.add(
-    {"GET", "/embed/{league}/{what}", "embedded-page", permission::anyone,
-     on_worker(services.page_writer, std::bind_front(write_embedded_page, std::ref(services))),
-     outside_api});
+  routes.add({"GET", "/embed/{league}/{what}", "embedded-page", permission::anyone,
+              on_queue(services.pages, std::bind_front(write_embedded_page, std::ref(services))),
+              outside_api});
   auto& crest
     = routes.add({"GET", "/v1/leagues/{league}/crest/image", "crest.image", permission::reader,
                   std::bind_front(serve_crest, std::ref(services)), outside_api});

@@ -46,7 +46,7 @@ void serve_team_link(league_services& services, shared_fixtures_format format,
     if (!team)
       return x->refuse(team.error());
     run_on(
-      services.base.store_worker, x,
+      services.base.pools.short_reads, x,
       std::bind_front(team_link_response, std::ref(services), format, team->maker, team->place));
   };
   check_team_link(services, x->url_credential, with_team);

@@ -70,7 +70,6 @@ struct cached_league {
 
   ~cached_league() {
     runtime.views.close();
-    hosting.close();
     cache.close();
     runtime.close();
   }

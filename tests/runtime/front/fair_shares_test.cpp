@@ -1,7 +1,7 @@
 // Order and admission when tenants share a queue, a limit or a circuit breaker.
 #include "actors/runtime/fairness/fair_queue.hpp"
 #include "nodes/front/client/circuit_breaker.hpp"
-#include "nodes/front/client/worker.hpp"
+#include "nodes/front/client/thread_pool.hpp"
 #include "nodes/front/http/connection_shares.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -77,11 +77,12 @@ BOOST_AUTO_TEST_CASE(a_new_share_goes_before_the_one_that_was_just_served) {
   BOOST_TEST(order == "a1Xb2cd");
 }
 
-BOOST_AUTO_TEST_CASE(a_full_worker_refuses_the_busy_tenant_and_serves_the_quiet_one_next) {
+BOOST_AUTO_TEST_CASE(a_full_queue_refuses_the_busy_tenant_and_serves_the_quiet_one_next) {
   std::promise<void> started;
   std::promise<void> released;
   std::string order;
-  front::worker jobs{3};
+  front::thread_pool pool{"tenants"};
+  auto& jobs = pool.add_queue("jobs", 3);
   const auto hold = [&started, release = released.get_future().share()] {
     started.set_value();
     release.wait();

@@ -153,9 +153,11 @@ BOOST_AUTO_TEST_CASE(a_query_is_not_run_after_its_deadline_or_after_closing) {
     pools.post(probe_pool.name, [code](const auto& why) { code->set_value(why ? why->code : OK); });
     return code->get_future().get();
   };
-  front::query_pools expiring{0};
+  front::gateway_pools expiring_threads;
+  front::query_pools expiring{expiring_threads, 0};
   BOOST_TEST(outcome(expiring) == OVERLOADED);
-  front::query_pools usual;
+  front::gateway_pools usual_threads;
+  front::query_pools usual{usual_threads};
   BOOST_TEST(outcome(usual) == OK);
   usual.close();
   BOOST_TEST(outcome(usual) == UNAVAILABLE);
@@ -180,8 +182,9 @@ BOOST_AUTO_TEST_CASE(a_call_behind_a_stuck_thread_is_refused_once_and_never_run)
   std::promise<void> release;
   std::promise<ErrorCode> refused;
   std::atomic<bool> has_run = false;
-  front::query_pools pools{0};
-  pools.worker_of(hasty_pool.name).post([&release] { release.get_future().wait(); });
+  front::gateway_pools threads;
+  front::query_pools pools{threads, 0};
+  pools.queue_of(hasty_pool.name).post([&release] { release.get_future().wait(); });
   const auto run = [&has_run]() -> front::timed_call::delivery {
     has_run = true;
     return [] {};
