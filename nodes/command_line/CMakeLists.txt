@@ -3,4 +3,4 @@ touchline_batch(cold . commands)
 touchline_batch(cold serving setup)
 touchline_batch(warm embedding)
 touchline_library(command_line HEADERS actor LEVEL cold
-  LINKS touchline_backup touchline_front touchline_shell touchline_simulation touchline_tenants CLI11::CLI11)
+  LINKS touchline_backup touchline_front touchline_shell touchline_tenants touchline_world CLI11::CLI11)

@@ -8,6 +8,7 @@
 #include "nodes/command_line/commands/front_command.hpp"
 #include "nodes/command_line/commands/health_command.hpp"
 #include "nodes/command_line/commands/key_command.hpp"
+#include "nodes/command_line/commands/simulator_command.hpp"
 #include "nodes/command_line/commands/tenant_commands.hpp"
 #include "nodes/command_line/commands/token_commands.hpp"
 #include "nodes/command_line/commands/upgrade_command.hpp"
@@ -73,6 +74,7 @@ int run_program(int argc, char** argv) {
   app.group(help_groups::inspect);
   add_shell_command(app, args, chosen);
   add_inspection_commands(app, args, chosen);
+  add_simulator_command(app, chosen);
   app.group(help_groups::backup);
   add_backup_commands(app, args, chosen);
   add_tenant_commands(app, args, chosen);

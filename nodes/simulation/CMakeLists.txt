@@ -1,6 +1,25 @@
 # nodes/simulation/: whole clusters in one process, with a network, disks and a time that are simulated.
-touchline_library(simulation HEADERS actor LEVEL warm EXCEPT ^kit/
+touchline_library(simulation HEADERS actor LEVEL warm EXCEPT "^(guest|kit|world)/"
   LINKS touchline_cluster)
+
+# What the processes of a `world` preload. It replaces functions of the C library, so it must work without a sanitizer's runtime and
+# with any program's C++ library.
+add_library(touchline_guest MODULE guest/channel.cpp guest/descriptor.cpp guest/machine.cpp guest/notifications.cpp
+  guest/polling.cpp guest/scheduler.cpp guest/socket_calls.cpp guest/stream.cpp guest/thread_calls.cpp guest/turns.cpp)
+touchline_joined(touchline_guest)
+target_include_directories(touchline_guest PRIVATE ${PROJECT_SOURCE_DIR} ${sodium_INCLUDE_DIRS})
+target_compile_options(touchline_guest PRIVATE -O2 -U_FORTIFY_SOURCE -fno-sanitize=all -fno-exceptions -fno-threadsafe-statics
+  -fvisibility=hidden -fvisibility-inlines-hidden -ffunction-sections)
+target_link_options(touchline_guest PRIVATE -fno-sanitize=all -static-libstdc++ -static-libgcc
+  LINKER:--gc-sections,--version-script=${CMAKE_CURRENT_SOURCE_DIR}/guest/exports.map)
+target_link_libraries(touchline_guest PRIVATE touchline_warnings Threads::Threads ${CMAKE_DL_LIBS})
+add_custom_command(OUTPUT guest_library.cpp
+  COMMAND ${CMAKE_COMMAND} -D LIBRARY=$<TARGET_FILE:touchline_guest> -D OUTPUT=${CMAKE_CURRENT_BINARY_DIR}/guest_library.cpp
+    -P ${PROJECT_SOURCE_DIR}/cmake/embed_guest.cmake
+  DEPENDS touchline_guest world/guest_library.cpp.in ${PROJECT_SOURCE_DIR}/cmake/embed_guest.cmake
+  COMMENT "" VERBATIM)
+touchline_library(world HEADERS actor LEVEL warm FOLDERS world GENERATED ${CMAKE_CURRENT_BINARY_DIR}/guest_library.cpp
+  LINKS touchline_simulation)
 
 # The test kit, touchline/testing.hpp. It redirects the clock functions of whatever links it (kit/shifted_clocks.cpp), so programs
 # must not.

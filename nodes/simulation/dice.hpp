@@ -9,7 +9,7 @@ namespace touchline::simulated {
 /// machine.
 class dice {
 public:
-  explicit dice(uint64_t seed) : state_{seed} {}
+  constexpr explicit dice(uint64_t seed) : state_{seed} {}
 
   uint64_t next() {
     state_ += 0x9e37'79b9'7f4a'7c15;

@@ -1,0 +1,180 @@
+#include "nodes/simulation/world/guest_process.hpp"
+
+#include <fcntl.h>
+#include <spawn.h>
+#include <sys/personality.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+
+#include <array>
+#include <cerrno>
+#include <csignal>
+#include <cstdlib>
+#include <system_error>
+#include <tuple>
+
+namespace touchline::simulated {
+
+namespace {
+
+[[noreturn]] void throw_system_error(int error, const std::string& what) {
+  throw std::system_error{error, std::generic_category(), what};
+}
+
+/// Above the numbers that a process inherits, so that placing one does not close another.
+storage::file_descriptor moved_up(const storage::file_descriptor& x) {
+  storage::file_descriptor out{::fcntl(x.get(), F_DUPFD_CLOEXEC, library_descriptor + 1)};
+  if (!out)
+    throw_system_error(errno, "Cannot open another file");
+  return out;
+}
+
+std::vector<std::string> environment_of(const process_options& options) {
+  auto variables = options.environment;
+  variables["LD_PRELOAD"] = "/proc/self/fd/" + std::to_string(library_descriptor);
+  for (const auto* name : {"LD_LIBRARY_PATH", "ASAN_OPTIONS", "LSAN_OPTIONS", "UBSAN_OPTIONS"})
+    if (const auto* value = std::getenv(name))
+      variables.emplace(name, value);
+  std::vector<std::string> out;
+  for (const auto& [name, value] : variables)
+    out.push_back(std::string{name}.append("=").append(value));
+  return out;
+}
+
+std::vector<char*> pointers_to(std::vector<std::string>& words) {
+  std::vector<char*> out;
+  for (auto& word : words)
+    out.push_back(word.data());
+  out.push_back(nullptr);
+  return out;
+}
+
+/// The process gets `files` as its descriptors 0, 1 and so on.
+pid_t spawn_guest(const process_options& options, const std::filesystem::path& folder,
+                  const std::array<int, library_descriptor + 1>& files) {
+  posix_spawn_file_actions_t actions;
+  posix_spawn_file_actions_init(&actions);
+  for (size_t i = 0; i < files.size(); ++i)
+    posix_spawn_file_actions_adddup2(&actions, files[i], static_cast<int>(i));
+  posix_spawn_file_actions_addchdir_np(&actions, folder.c_str());
+  // In its own session it has no terminal, and Ctrl-C does not reach it.
+  posix_spawnattr_t attributes;
+  posix_spawnattr_init(&attributes);
+  sigset_t signals;
+  sigemptyset(&signals);
+  posix_spawnattr_setsigmask(&attributes, &signals);
+  sigfillset(&signals);
+  posix_spawnattr_setsigdefault(&attributes, &signals);
+  posix_spawnattr_setflags(&attributes,
+                           POSIX_SPAWN_SETSID | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
+  auto words = options.arguments;
+  words.insert(words.begin(), std::filesystem::absolute(options.program).string());
+  auto variables = environment_of(options);
+  // Addresses can decide the order of a hash table. Some containers refuse this.
+  const auto persona = ::personality(ADDR_NO_RANDOMIZE);
+  pid_t child = 0;
+  const auto error = ::posix_spawn(&child, words[0].c_str(), &actions, &attributes,
+                                   pointers_to(words).data(), pointers_to(variables).data());
+  if (persona >= 0)
+    ::personality(static_cast<unsigned long>(persona));
+  posix_spawnattr_destroy(&attributes);
+  posix_spawn_file_actions_destroy(&actions);
+  if (error != 0)
+    throw_system_error(error, "Cannot run " + options.program.string());
+  return child;
+}
+
+} // namespace
+
+storage::file_descriptor memory_file(std::string_view bytes) {
+  constexpr unsigned close_on_exec = 1;
+  const storage::file_descriptor file{
+    static_cast<int>(::syscall(SYS_memfd_create, "simulator", close_on_exec))};
+  if (!file || ::pwrite(file.get(), bytes.data(), bytes.size(), 0) != std::ssize(bytes))
+    throw_system_error(errno, "Cannot create a file in memory");
+  return moved_up(file);
+}
+
+guest_process::guest_process(const process_options& options, const std::filesystem::path& folder,
+                             int library)
+  : output_{memory_file({})},
+    errors_{memory_file({})} {
+  std::array<int, 2> ends{};
+  if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
+    throw_system_error(errno, "Cannot create a socket");
+  channel_ = storage::file_descriptor{ends[0]};
+  const auto other_end = moved_up(storage::file_descriptor{ends[1]});
+  const timeval timeout{max_turn_seconds, 0};
+  ::setsockopt(channel_.get(), SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof timeout);
+  const auto input = memory_file(options.input);
+  pid_
+    = spawn_guest(options, folder,
+                  {input.get(), output_.file.get(), errors_.file.get(), other_end.get(), library});
+}
+
+guest_process::~guest_process() {
+  if (pid_ == 0)
+    return;
+  kill();
+  reap();
+}
+
+void guest_process::flush() {
+  for (std::string_view left = posted_; !left.empty();) {
+    const auto count = ::send(channel_.get(), left.data(), left.size(), MSG_NOSIGNAL);
+    if (count >= 0)
+      left.remove_prefix(static_cast<size_t>(count));
+    else if (errno != EINTR)
+      break;
+  }
+  posted_.clear();
+}
+
+std::optional<frame_reader::received> guest_process::receive() {
+  return input_.next([this](char* buffer, size_t size) {
+    auto count = ::read(channel_.get(), buffer, size);
+    while (count < 0 && errno == EINTR)
+      count = ::read(channel_.get(), buffer, size);
+    if (count < 0 && errno == EAGAIN) {
+      const auto why = "The simulator killed this process, because it did not wait once in "
+                       + std::to_string(max_turn_seconds) + " seconds.\n";
+      std::ignore = ::write(errors_.file.get(), why.data(), why.size());
+      kill();
+    }
+    return count;
+  });
+}
+
+void guest_process::kill() const {
+  if (pid_ != 0)
+    ::kill(pid_, SIGKILL);
+}
+
+int guest_process::reap() {
+  constexpr int signal_base = 128;
+  int status = 0;
+  while (::waitpid(pid_, &status, 0) < 0 && errno == EINTR)
+    continue;
+  pid_ = 0;
+  channel_ = {};
+  return WIFSIGNALED(status) ? signal_base + WTERMSIG(status) : WEXITSTATUS(status);
+}
+
+std::string guest_process::output_file::take() {
+  // The process shares the file's position.
+  const auto end = ::lseek(file.get(), 0, SEEK_CUR);
+  if (end <= taken)
+    return {};
+  std::string out(static_cast<size_t>(end - taken), '\0');
+  std::ignore = ::pread(file.get(), out.data(), out.size(), taken);
+  ::fallocate(file.get(), FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, 0, end);
+  taken = end;
+  return out;
+}
+
+process_output guest_process::take_output() {
+  return {output_.take(), errors_.take()};
+}
+
+} // namespace touchline::simulated
