@@ -14,7 +14,7 @@ touchline_tests(front_scale_tests
   LABELS front)
 
 # How tenants share queues and limits.
-touchline_tests(front_share_tests TESTS fair_shares_test LINKS touchline_front LABELS front)
+touchline_tests(front_share_tests TESTS fair_shares_test thread_pool_test LINKS touchline_front LABELS front)
 
 # An application other than the league, which needs a process of its own.
 touchline_catalogue(locker_messages locker.proto)

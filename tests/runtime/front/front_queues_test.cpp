@@ -140,6 +140,42 @@ BOOST_AUTO_TEST_CASE(a_gateway_serves_visitors_while_flows_are_stuck) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(each_kind_of_caller_starts_threads_only_in_its_own_pool) {
+  served_node node;
+  const auto boss = bearer(node.make_account("boss", OPERATOR));
+  const auto started_threads = [&node] {
+    const auto metrics = node.ask("GET", "/metrics").body;
+    std::string out;
+    for (const std::string pool : {"visitors", "operators", "tenants", "accounts"})
+      out += std::to_string(
+        metric_in(metrics, "touchline_front_pool_threads{pool=\"" + pool + "\"}"));
+    return out;
+  };
+  BOOST_TEST(started_threads() == "0000");
+  BOOST_TEST(node.ask("GET", "/v1/first-account").status == 200);
+  BOOST_TEST(started_threads() == "1000");
+  BOOST_TEST(node.ask("GET", "/v1/cluster/views", {boss}).status == 200);
+  BOOST_TEST(started_threads() == "1100");
+  BOOST_TEST(node.ask("GET", "/v1/flows/unknown", {boss}).status == 404);
+  BOOST_TEST(started_threads() == "1110");
+  BOOST_TEST(
+    node.ask("POST", "/v1/tokens", {}, R"({"user":"boss","password":"not the password"})").status
+    == 401);
+  BOOST_TEST(started_threads() == "1111");
+}
+
+BOOST_AUTO_TEST_CASE(queues_keep_their_released_names_in_metrics) {
+  const served_node node;
+  const auto metrics = node.ask("GET", "/metrics").body;
+  for (const std::string queue :
+       {"visitors", "flows", "operators", "views", "accounts", "metrics", "homes", "replica-homes",
+        "imports", "league-moves", "league-reads", "pages", "quota-checks", "queries-default"}) {
+    const auto label = "{queue=\"" + queue + "\"}";
+    BOOST_TEST(metric_in(metrics, "touchline_front_queued_jobs" + label) == 0, queue);
+    BOOST_TEST(metric_in(metrics, "touchline_front_refused_jobs_total" + label) == 0, queue);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(a_node_serves_reads_while_a_background_read_is_stuck) {
   served_node node;
   auto& system = node.league().system();

@@ -12,6 +12,7 @@
 #include <fstream>
 #include <functional>
 #include <map>
+#include <regex>
 #include <set>
 #include <sstream>
 #include <string>
@@ -226,6 +227,21 @@ BOOST_AUTO_TEST_CASE(no_two_files_include_each_other) {
   };
   for (auto& x : sources())
     visit(unit_of(x.path.generic_string()));
+}
+
+BOOST_AUTO_TEST_CASE(only_the_gateway_and_the_librarys_client_own_thread_pools) {
+  const std::regex declaration{R"(\b(thread_pool|gateway_pools)(>| \w+[;{(]))"};
+  std::set<std::string> owners;
+  for (const auto& x : sources()) {
+    std::ifstream in{project / x.path};
+    for (std::string line; std::getline(in, line);)
+      if (line.find("_pool") != std::string::npos && std::regex_search(line, declaration))
+        owners.insert(x.path.generic_string());
+  }
+  const std::set<std::string> expected{"nodes/command_line/embedding/client_core.hpp",
+                                       "nodes/front/dispatch/gateway.hpp",
+                                       "nodes/front/dispatch/gateway_pools.hpp"};
+  BOOST_TEST(owners == expected, boost::test_tools::per_element());
 }
 
 BOOST_AUTO_TEST_CASE(decisions_know_no_clock_and_no_chance) {
