@@ -1,6 +1,7 @@
 // Random matches, teams and dates for the actions.
 import { cup } from './league.mjs';
-import { isOpen } from './model/matches.mjs';
+import { isBetweenPlayingTeams, isLeagueMatch, isOpen, teamsOf } from './model/matches.mjs';
+import { only } from './model/values.mjs';
 
 export const keyOf = name => name.toLowerCase().replaceAll(' ', '-');
 
@@ -23,6 +24,26 @@ export const playedMatch = (league, keys) => anyMatch(league, x => x.score, keys
 /** A match without a result. Now and then it is a void one. */
 export function unplayedMatch(league, keys) {
   return anyMatch(league, x => isOpen(x) || (!x.score && league.random.chance(0.1)), keys);
+}
+
+/** A division's match that has a date and is waiting to be played. */
+export function scheduledMatch(league, fits = () => true) {
+  const isDue = (x, key) =>
+    x.state === 'SCHEDULED' && x.date && isLeagueMatch(x) && isBetweenPlayingTeams(league.list(key), x);
+  return anyMatch(league, (x, key) => isDue(x, key) && fits(x, key), league.divisions);
+}
+
+/** A division, or the cup if it exists. */
+export const anyCompetition = league => league.random.pick(league.competitions.filter(x => league.list(x).teams));
+
+export const identityOf = player => only(player, ['team', 'player', 'name']);
+
+/** Up to three cards. Each team's first two players get them all, so that yellow cards add up. */
+export function anyCards(league, match) {
+  const { random } = league;
+  const players = teamsOf(match).flatMap(x => league.players(x).slice(0, 2));
+  const cardFor = x => ({ ...identityOf(x), kind: random.chance(0.65) ? 'YELLOW' : 'RED' });
+  return random.sample(players, random.below(4)).map(cardFor);
 }
 
 /** A random team that `fits`, as {team, key}, with the key of its division. */

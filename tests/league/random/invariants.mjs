@@ -1,7 +1,10 @@
 // The invariants that must hold after every action. Those about one action are in that action's file.
+import { checkEntries } from './actions/entries.mjs';
+import { checkLiveScores } from './actions/live_scores.mjs';
 import { checkMoney } from './actions/money.mjs';
 import { visitor } from './client.mjs';
 import { invariant } from './findings.mjs';
+import './known_failures.mjs';
 import { cup } from './league.mjs';
 import { earlyMeetings, mainStages, tieFaults } from './model/cups.mjs';
 import {
@@ -99,5 +102,7 @@ const noServerErrors = invariant('no response is a server error');
 export async function checkInvariants(league) {
   for (const [name, findProblems] of Object.entries(standing)) await league.check(name, () => findProblems(league));
   await checkMoney(league);
+  await checkEntries(league);
+  await checkLiveScores(league);
   league.expect(noServerErrors, league.client.serverErrors.splice(0));
 }

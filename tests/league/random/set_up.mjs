@@ -1,10 +1,10 @@
 // The league with which a run starts: three divisions, two clubs with reserves, and a ground with two pitches.
+import { firstTariff } from './actions/fines.mjs';
 import { joinedDivision } from './actions/joining.mjs';
 import { addTeam } from './actions/teams.mjs';
 import { secretary } from './client.mjs';
 import { leaguePath } from './league.mjs';
-import { walkoverFine } from './model/money.mjs';
-import { timeZone } from './model/views.mjs';
+import { timeZone } from './model/dates.mjs';
 
 const teamNames = [
   ['Ash', 'Birch', 'Cedar', 'Damson'],
@@ -62,7 +62,7 @@ async function createLeague(league, key, settings, divisions) {
   const { lists } = await client.must('POST', `${path}/seasons/${season}/draft`, { seed: String(random.below(99)) });
   for (const list of lists) {
     await client.must('POST', league.path(list.league, '/fixtures'), list);
-    const desk = { cards: true, yellow_cards: 2, walkover_fine: { currency: 'GBP', minor_units: walkoverFine } };
+    const desk = { cards: true, yellow_cards: 2, red_card_matches: 3, referees: true, line_ups: true, ...firstTariff };
     await client.must('PATCH', league.path(list.league, '/desk'), { rules: desk });
   }
 }

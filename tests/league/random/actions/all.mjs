@@ -1,19 +1,26 @@
 // Every action of the random tester. docs/reference/testing.md says how to add one.
 import { actions as clubs } from './clubs.mjs';
 import { actions as cups } from './cups.mjs';
+import { actions as detours } from './detours.mjs';
 import { actions as discipline } from './discipline.mjs';
+import { actions as entries } from './entries.mjs';
 import { actions as files } from './files.mjs';
+import { actions as fines } from './fines.mjs';
 import { actions as history } from './history.mjs';
 import { actions as joining } from './joining.mjs';
+import { actions as liveScores } from './live_scores.mjs';
 import { actions as matches } from './matches.mjs';
 import { actions as money } from './money.mjs';
 import { actions as operations } from './operations.mjs';
 import { actions as players } from './players.mjs';
+import { actions as referees } from './referees.mjs';
+import { actions as roles } from './roles.mjs';
 import { actions as rollover } from './rollover.mjs';
 import { actions as rules } from './rules.mjs';
 import { actions as schedule } from './schedule.mjs';
 import { actions as seasonEnd } from './season_end.mjs';
 import { actions as teams } from './teams.mjs';
+import { actions as time } from './time.mjs';
 
 /**
  * @typedef {object} Action
@@ -29,17 +36,24 @@ import { actions as teams } from './teams.mjs';
 export const actions = {
   ...clubs,
   ...cups,
+  ...detours,
   ...discipline,
+  ...entries,
   ...files,
+  ...fines,
   ...history,
   ...joining,
+  ...liveScores,
   ...matches,
   ...money,
   ...operations,
   ...players,
+  ...referees,
+  ...roles,
   ...rollover,
   ...rules,
   ...schedule,
   ...seasonEnd,
-  ...teams
+  ...teams,
+  ...time
 };

@@ -1,44 +1,31 @@
-// What clubs do with their own accounts: reports, confirmations and requests to rearrange.
-import { accountPath } from '../../../support/league/privacy_league.mjs';
-import { anyDate, anyMatch, anyScore } from '../choices.mjs';
+// What clubs do with their own accounts: reports, confirmations, line-ups and requests to rearrange.
+import { anyDate, anyMatch, anyScore, scheduledMatch } from '../choices.mjs';
 import { invariant } from '../findings.mjs';
-import { isLeagueMatch, playingTeams, teamsOf } from '../model/matches.mjs';
+import { cup } from '../league.mjs';
+import { teamsOf } from '../model/matches.mjs';
 import { differences, only, unless } from '../model/values.mjs';
-import { today } from '../servers/clock.mjs';
 import { changeMatch, doesWhatItSays } from './matches.mjs';
+import { officialOf, sendAs } from './roles.mjs';
 
 const oneReportWaits = invariant("one club's report is not a result");
 const disputesWait = invariant('reports that differ are left to the league');
 const requestWaits = invariant('a request changes no match until it is granted');
 const actsForOwnTeams = invariant('a club acts only for its own team');
 
-/** The account of a team, which is invited and signs in when it is first needed. */
-async function officialOf({ client, homes }, team) {
-  const account = `${homes[team].split('.')[0]}/${team}`;
-  if (client.tokens.has(account)) return account;
-  const { invitation_code } = await client.must('POST', accountPath(account, '/invitations'), {});
-  await client.activate(account, invitation_code);
-  return account;
-}
-
-async function sendAs(league, team, key, rest, body) {
-  return league.send('POST', league.path(key, rest), { team, ...body }, await officialOf(league, team));
-}
+const sendFor = (league, team, key, rest, body) =>
+  sendAs(league, officialOf(league, team), 'POST', league.path(key, rest), { team, ...body });
 
 const reportsOn = (league, { key, match }) => league.now[key].desk.reports.find(x => x.number === match.number);
 const allMatches = league => league.competitions.map(league.matches);
 
-function scheduledMatch(league, fits) {
-  const isPlaying = (x, key) => teamsOf(x).every(team => playingTeams(league.list(key)).includes(team));
-  const isDue = (x, key) => x.state === 'SCHEDULED' && x.date && isLeagueMatch(x) && isPlaying(x, key);
-  return anyMatch(league, (x, key) => isDue(x, key) && fits({ key, match: x }), league.divisions);
-}
-
 async function report(league) {
-  const chosen = scheduledMatch(league, x => x.match.date <= today && !reportsOn(league, x));
+  const chosen = scheduledMatch(
+    league,
+    (match, key) => match.date <= league.today && !reportsOn(league, { key, match })
+  );
   const [{ key, match }, before] = [chosen, allMatches(league)];
   const body = { number: match.number, score: anyScore(league) };
-  if (!(await sendAs(league, league.random.pick(teamsOf(match)), key, '/reports', body)).ok) return false;
+  if (!(await sendFor(league, league.random.pick(teamsOf(match)), key, '/reports', body)).ok) return false;
   await league.check(oneReportWaits, () => [
     ...differences(before, allMatches(league)),
     ...differences('ONE_REPORT', reportsOn(league, chosen)?.state)
@@ -50,7 +37,7 @@ async function report(league) {
 async function awaitingReport(league) {
   if (!league.divisions.some(key => league.now[key].desk.reports.some(x => x.state === 'ONE_REPORT')))
     await report(league);
-  const chosen = scheduledMatch(league, x => reportsOn(league, x)?.state === 'ONE_REPORT');
+  const chosen = scheduledMatch(league, (match, key) => reportsOn(league, { key, match })?.state === 'ONE_REPORT');
   const { home, away } = reportsOn(league, chosen);
   return { ...chosen, team: chosen.match[home ? 'away' : 'home'], score: only((home ?? away).score, ['home', 'away']) };
 }
@@ -64,7 +51,7 @@ async function confirm(league) {
 async function dispute(league) {
   const [{ key, match, team, score }, before] = [await awaitingReport(league), allMatches(league)];
   const body = { number: match.number, score: { ...score, home: score.home + 1 } };
-  if (!(await sendAs(league, team, key, '/reports', body)).ok) return false;
+  if (!(await sendFor(league, team, key, '/reports', body)).ok) return false;
   await league.check(disputesWait, () => [
     ...differences(before, allMatches(league)),
     ...differences('REPORTS_DIFFER', reportsOn(league, { key, match })?.state)
@@ -73,21 +60,38 @@ async function dispute(league) {
 }
 
 async function reportForOpponents(league) {
-  const { key, match } = scheduledMatch(league, () => true);
+  const { key, match } = scheduledMatch(league);
   const body = { team: match.away, number: match.number, score: anyScore(league) };
-  const reply = await sendAs(league, match.home, key, '/reports', body);
+  const reply = await league.sendInvalid(
+    'POST',
+    league.path(key, '/reports'),
+    body,
+    await officialOf(league, match.home)
+  );
   league.expect(actsForOwnTeams, unless(reply.status === 403, reply.line));
   return true;
 }
 
+/** Most are for cup matches, where they make players cup-tied. */
+async function submitLineUp(league) {
+  const keys = league.random.chance(0.7) ? [cup] : league.divisions;
+  const { key, match } = anyMatch(league, x => x.state !== 'VOID', keys);
+  const team = league.random.pick(teamsOf(match).filter(x => x in league.now.teams && league.players(x).length > 0));
+  const players = league.players(team).map(x => only(x, ['player', 'name']));
+  const { ok, json } = await sendFor(league, team, key, '/line-ups', { number: match.number, players });
+  const keysOf = list => list.map(x => x.player);
+  if (ok) league.expect(doesWhatItSays, differences(keysOf(players), keysOf(json.players)));
+  return ok;
+}
+
 async function requestNewDate(league) {
-  const [{ key, match }, before] = [scheduledMatch(league, () => true), allMatches(league)];
+  const [{ key, match }, before] = [scheduledMatch(league), allMatches(league)];
   const [team, opponents] = league.random.shuffled(teamsOf(match));
   const wish = league.random.chance(0.7) ? { date: anyDate(league), time: '11:00' } : { postponed: true };
-  const reply = await sendAs(league, team, key, '/requests', { number: match.number, ...wish, reason: 'Wedding' });
+  const reply = await sendFor(league, team, key, '/requests', { number: match.number, ...wish, reason: 'Wedding' });
   if (!reply.ok) return false;
   const consent = { agrees: league.random.chance(0.5) };
-  const { ok } = await sendAs(league, opponents, key, `/requests/${reply.json.request}/consent`, consent);
+  const { ok } = await sendFor(league, opponents, key, `/requests/${reply.json.request}/consent`, consent);
   await league.check(requestWaits, () => differences(before, allMatches(league)));
   return ok;
 }
@@ -108,9 +112,10 @@ async function answerRequest(league) {
 
 export const actions = {
   'report a score': { weight: 4, run: report },
-  'confirm a report': { weight: 3, undoLeaves: ['reports'], run: confirm },
+  'confirm a report': { weight: 3, run: confirm },
   'dispute a report': { weight: 1, run: dispute },
   "try to send the opponents' report": { weight: 1, run: reportForOpponents },
+  'submit a line-up': { weight: 2, isCompound: true, run: submitLineUp },
   'ask to rearrange': { weight: 2, run: requestNewDate },
   'answer a request': { weight: 2, undoLeaves: ['requests', 'consents'], run: answerRequest }
 };

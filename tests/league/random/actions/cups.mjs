@@ -5,6 +5,7 @@ import { cup } from '../league.mjs';
 import { earlyMeetings, mainStages, sidesOf } from '../model/cups.mjs';
 import { describe, involves, isOpen } from '../model/matches.mjs';
 import { differences, only } from '../model/values.mjs';
+import { NothingToChoose } from '../random.mjs';
 import { award, playOpenMatches } from './matches.mjs';
 
 const drawKeepsClubsApart = invariant('a draw keeps clubs apart');
@@ -26,6 +27,7 @@ const formats = [
 ];
 
 async function createCup(league) {
+  if (league.now.cup.stages) throw new NothingToChoose();
   const { random, year } = league;
   // The teams of a joined league would enter as guests.
   const own = Object.values(league.now.teams).filter(x => league.homes[x.team]?.startsWith('vale.'));
@@ -41,7 +43,7 @@ async function createCup(league) {
   return (await league.sendValid('POST', league.path(cup, '/cup'), body)).ok;
 }
 
-export const stagesToDraw = league => league.now.cup.stages.filter(x => x.ready_to_draw);
+export const stagesToDraw = league => (league.now.cup.stages ?? []).filter(x => x.ready_to_draw);
 
 export async function draw(league) {
   const { stage } = league.random.pick(stagesToDraw(league).slice(0, 1));
@@ -54,6 +56,7 @@ export async function draw(league) {
 }
 
 async function cancelDraw(league) {
+  if (!league.now.cup.stages) throw new NothingToChoose();
   // A round that follows from the bracket has no draw of its own, so cancelling it is refused.
   const drawn = league.random.chance(0.8) ? league.list(cup).cup.draws : league.now.cup.stages.filter(x => x.drawn);
   const { stage } = league.random.pick(drawn.slice(-1));

@@ -1,14 +1,12 @@
 // Cards and suspensions.
-import { anyMatch, playedMatch } from '../choices.mjs';
+import { anyCards, anyCompetition, anyMatch, identityOf, playedMatch } from '../choices.mjs';
 import { invariant } from '../findings.mjs';
-import { isLeagueMatch, teamsOf } from '../model/matches.mjs';
-import { differences, only } from '../model/values.mjs';
-import { today } from '../servers/clock.mjs';
-import { award } from './matches.mjs';
+import { isLeagueMatch } from '../model/matches.mjs';
+import { differences } from '../model/values.mjs';
+import { award, doesWhatItSays } from './matches.mjs';
+import { forMatchWork, sendAs } from './roles.mjs';
 
 const walkoversServe = invariant('a conceded walkover serves a suspension only if the rules say so');
-
-const identityOf = player => only(player, ['team', 'player', 'name']);
 
 /** The suspensions that a player's own division knows of. */
 function suspensionsOf({ divisions, now }, { player, team }) {
@@ -23,13 +21,45 @@ export const suspendedPlayers = league =>
 export const suspensions = league =>
   league.players().flatMap(x => suspensionsOf(league, x).map(y => `${x.player}: ${y.left} of ${y.matches} left`));
 
-async function showCard(league) {
+export const hasCards = (league, key, { number }) =>
+  league.now[key].desk.sheets.some(x => x.number === number && x.cards.length > 0);
+
+/** They replace the match's earlier cards, so a report without any removes them. */
+async function reportCards(league) {
   const { key, match } = playedMatch(league);
-  const player = league.random.pick(teamsOf(match).flatMap(x => league.players(x)));
-  const cards = [{ ...identityOf(player), kind: league.random.pick(['YELLOW', 'RED']) }];
-  const { ok } = await league.send('POST', league.path(key, '/match-reports'), { number: match.number, cards });
-  if (ok) league.withCards.add(league.path(key, `/${match.number}`));
-  return ok;
+  const body = { number: match.number, cards: anyCards(league, match) };
+  if (!(await sendAs(league, forMatchWork(league, key), 'POST', league.path(key, '/match-reports'), body)).ok)
+    return false;
+  const summary = (cards = []) => cards.map(x => `${x.player} ${x.kind}`);
+  const sheet = () => league.now[key].desk.sheets.find(x => x.number === match.number);
+  await league.check(doesWhatItSays, () => differences(summary(body.cards), summary(sheet()?.cards)));
+  return true;
+}
+
+/** An appeal sets the length of a suspension for cards. */
+async function changeSuspension(league) {
+  const own = key => (league.now[key].desk.suspensions ?? []).filter(x => x.number > 0 && !x.league);
+  const { key, ...suspension } = league.random.pick(
+    league.competitions.flatMap(x => own(x).map(y => ({ ...y, key: x })))
+  );
+  const body = {
+    ...identityOf(suspension),
+    number: suspension.number,
+    matches: league.random.pick([0, 6]),
+    reason: 'Appeal'
+  };
+  return (await league.send('POST', league.path(key, '/suspensions'), body)).ok;
+}
+
+async function changeCardRules(league) {
+  const { random } = league;
+  const rules = random.pick([
+    { yellow_cards: 2 + random.below(2) },
+    { red_card_matches: 1 + random.below(4) },
+    { conceded_walkovers_serve: random.chance(0.5) },
+    { suspension_scope: ['ALL_COMPETITIONS', 'RED_CARDS_IN_ALL', 'EACH_COMPETITION'][random.below(3)] }
+  ]);
+  return (await league.sendValid('PATCH', league.path(anyCompetition(league), '/desk'), { rules })).ok;
 }
 
 async function suspend(league, player, matches) {
@@ -40,7 +70,11 @@ async function suspend(league, player, matches) {
 /** Suspends a player of the home team, and awards one of their next matches to either team. */
 async function awardDuringSuspension(league) {
   const { random } = league;
-  const chosen = anyMatch(league, x => x.state === 'SCHEDULED' && x.date > today && isLeagueMatch(x), league.divisions);
+  const chosen = anyMatch(
+    league,
+    x => x.state === 'SCHEDULED' && x.date > league.today && isLeagueMatch(x),
+    league.divisions
+  );
   const isFree = x => x.name.startsWith('Pat') && suspensionsOf(league, x).length === 0;
   const player = random.pick(league.players(chosen.match.home).filter(isFree));
   const [serves, isConceded] = [random.chance(0.3), random.chance(0.7)];
@@ -49,13 +83,15 @@ async function awardDuringSuspension(league) {
   if (!(await award(league, chosen, 'POST', { award: isConceded ? 'TO_AWAY' : 'TO_HOME' }))) return false;
   const left = () => suspensionsOf(league, player).map(x => x.left);
   // A match that has cards counts as played, even if its result was removed.
-  const wasPlayed = league.withCards.has(league.path(chosen.key, `/${chosen.match.number}`));
+  const wasPlayed = hasCards(league, chosen.key, chosen.match);
   await league.check(walkoversServe, () => differences([isConceded && !serves && !wasPlayed ? 30 : 29], left()));
   return true;
 }
 
 export const actions = {
-  'show a card': { weight: 4, run: showCard },
+  "report a match's cards": { weight: 7, afterSeason: true, run: reportCards },
+  'change a suspension on appeal': { weight: 1, run: changeSuspension },
+  'change the rules for cards': { weight: 2, beforeSeason: true, run: changeCardRules },
   'suspend a player': {
     weight: 4,
     beforeSeason: true,

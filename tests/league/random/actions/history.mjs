@@ -1,7 +1,10 @@
 // Undoing entries of the league's history.
 import { invariant } from '../findings.mjs';
+import { restorable, withoutSplit } from '../model/undo.mjs';
+import { differences } from '../model/values.mjs';
+import { followManualFine } from './money.mjs';
 
-const undoRestores = invariant('an immediate undo restores every read');
+export const undoRestores = invariant('an immediate undo restores every read');
 
 /** An undo is a new change, so it may leave these fields changed. */
 const traces = ['revision', 'reason', 'transfers', 'former_players', 'transfers_in', 'transfers_out', 'deadline_ms'];
@@ -22,48 +25,45 @@ export async function entriesSince(league, earlier) {
   return (await league.history(10)).filter(x => isUndoable(x) && !earlier.some(y => y.id === x.id));
 }
 
-/** A club's report can be discarded for good when the league changes its match's state, date or home team. */
-function withoutDiscardedReports({ competitions, now }, before) {
-  const reads = structuredClone(before);
-  for (const key of competitions.filter(x => reads[x].desk.reports)) {
-    const isDiscarded = ({ number }) => {
-      const [was, is] = [before, now].map(x => x[key].fixtures.fixtures.find(y => y.number === number));
-      const hasChanged = ['state', 'date', 'home'].some(field => was?.[field] !== is?.[field]);
-      return hasChanged && !now[key].desk.reports.some(x => x.number === number);
-    };
-    reads[key].desk.reports = reads[key].desk.reports.filter(x => !isDiscarded(x));
-  }
-  return reads;
+/** Sends an entry's undo. A manual fine is the only one that the model of fines cannot follow from the reads. */
+async function sendUndo(league, entry, send) {
+  const command = undoOf(league, entry);
+  const { ok } = await send.call(league, ...command);
+  if (ok && entry.kind === 'FINE') followManualFine(league, entry.team, command[2]);
+  return ok;
 }
 
 /** Undoes the newest entry, after which all reads must be as they were `before`. */
 export async function undoAtOnce(league, entry, before, ignored = []) {
-  const wanted = withoutDiscardedReports(league, before);
-  // A split stays even if the change that completed the regular season is undone.
-  const sections = now => league.divisions.map(key => now[key].fixtures.rules.groups.length).join();
-  const hasSplit = sections(league.now) !== sections(before);
-  if ((await league.sendValid(...undoOf(league, entry))).ok && !hasSplit)
-    await league.checkUnchanged(undoRestores, wanted, [...traces, ...ignored]);
+  const { records, competitions } = league;
+  const between = league.now;
+  // known_failures.mjs needs to know what the action did.
+  records.undo = { before, between, fines: records.finesByRead.get(before) };
+  if (!(await sendUndo(league, entry, league.sendValid))) return;
+  const hasSplit = key => between[key].fixtures.rules.groups.length > before[key].fixtures.rules.groups.length;
+  const found = () =>
+    league.divisions.filter(hasSplit).reduce((now, key) => withoutSplit(now, before, key), league.now);
+  // A live score that has been withdrawn stays withdrawn.
+  const wanted = { ...restorable(before, competitions), live: between.live };
+  await league.check(undoRestores, () =>
+    differences(wanted, restorable(found(), competitions), [...traces, ...ignored])
+  );
 }
 
-async function undoAny(league, fits) {
-  const entries = (await league.history(60)).filter(x => isUndoable(x) && fits(x.kind));
-  // Most entries are about single matches, so the others get more weight.
-  const weighted = entries.flatMap(x => Array(/^(RESULT|MATCH_)/.test(x.kind) ? 1 : 4).fill(x));
-  return (await league.send(...undoOf(league, league.random.pick(weighted)))).ok;
+async function undoAny(league) {
+  const entries = (await league.history(60)).filter(x => isUndoable(x) && !setUpKinds.includes(x.kind));
+  // Most entries are about single matches, so the others get more weight, and so do corrections.
+  const weighted = entries.flatMap(x => Array(/^(RESULT_ENTERED|MATCH_)/.test(x.kind) ? 1 : 4).fill(x));
+  return sendUndo(league, league.random.pick(weighted), league.send);
 }
+
+const undoKind = kinds => async league =>
+  sendUndo(league, league.random.pick((await league.history(20, kinds)).filter(isUndoable)), league.send);
+
+const task = (weight, run) => ({ weight, afterSeason: true, isCompound: true, run });
 
 export const actions = {
-  'undo any change': {
-    weight: 9,
-    afterSeason: true,
-    isCompound: true,
-    run: league => undoAny(league, kind => !setUpKinds.includes(kind))
-  },
-  'undo a withdrawal': {
-    weight: 2,
-    beforeSeason: true,
-    isCompound: true,
-    run: league => undoAny(league, kind => kind === 'TEAM_WITHDRAWN')
-  }
+  'undo any change': task(10, undoAny),
+  'undo a correction': task(3, undoKind('RESULT_CORRECTED,RESULT_REMOVED')),
+  'undo a withdrawal': { ...task(3, undoKind('TEAM_WITHDRAWN')), beforeSeason: true }
 };

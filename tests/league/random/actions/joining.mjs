@@ -9,7 +9,10 @@ const joiningKeepsMatches = invariant('joining a league keeps all matches and te
 /** The key of the separate league's only division, until the rollover gives it a new one. */
 export const joinedDivision = 'dale.1';
 
+const isJoined = league => league.now.paths.some(x => x.from === joinedDivision);
+
 async function join(league) {
+  if (!league.divisions.includes(joinedDivision) || isJoined(league)) throw new NothingToChoose();
   const kept = () => [league.competitions.map(league.matches), Object.values(league.now.teams).map(x => x.squad)];
   const before = kept();
   const promotion = { league: league.divisions[1], up: 1, down: 1 };
@@ -20,7 +23,7 @@ async function join(league) {
 }
 
 async function separateAndJoin(league) {
-  if (!league.divisions.includes(joinedDivision)) throw new NothingToChoose();
+  if (!isJoined(league)) throw new NothingToChoose();
   const before = only(league.now, ['clubs', 'grounds']);
   if (!(await league.sendValid('DELETE', `${leaguePath}/joined-leagues/dale`)).ok || !(await join(league)))
     return false;

@@ -1,9 +1,10 @@
 // Results, and changes to the date, place or state of matches.
-import { anyDate, anyScore, playedMatch, unplayedMatch } from '../choices.mjs';
+import { anyDate, anyMatch, anyScore, playedMatch, scheduledMatch, unplayedMatch } from '../choices.mjs';
 import { invariant } from '../findings.mjs';
 import { cup } from '../league.mjs';
 import { isOpen, pairKey, teamsOf } from '../model/matches.mjs';
 import { differences, only } from '../model/values.mjs';
+import { forMatchWork, sendAs } from './roles.mjs';
 
 export const doesWhatItSays = invariant('a change does what it says');
 const leavesOthersAlone = invariant('a change leaves other matches alone');
@@ -21,14 +22,15 @@ function playedOn(league, { number, date, state }) {
  * although a result can complete the regular season and so add the matches after a split.
  * @param {[method: string, pathBelowSeason: string, body?: object, account?: string]} command
  */
-export async function changeMatch(league, { key, match }, [method, rest, ...more], wanted) {
+export async function changeMatch(league, { key, match }, [method, rest, body, account], wanted) {
   const groups = () => league.list(key).rules.groups.length;
   const [groupsBefore, last] = [groups(), league.matches(key).at(-1).number];
   const isExpected = x => x.number === match.number || (x.number > last && groups() > groupsBefore);
   const others = () =>
     league.divisions.map(x => league.matches(x).filter(y => !y.play_off && !(x === key && isExpected(y))));
   const before = others();
-  if (!(await league.send(method, league.path(key, rest), ...more)).ok) return false;
+  const sender = account ?? forMatchWork(league, key);
+  if (!(await sendAs(league, sender, method, league.path(key, rest), body)).ok) return false;
   // A void match that gets a date or a result is an extra meeting.
   if (match.state === 'VOID') league.irregular.add(`${key} ${pairKey(teamsOf(match))}`);
   await league.check(doesWhatItSays, () => {
@@ -128,6 +130,23 @@ function makeVoid(league) {
   return changeMatch(league, chosen, batchOf(chosen, { make_void: true }), { state: 'VOID' });
 }
 
+async function addMatch(league) {
+  const { key, match } = scheduledMatch(league);
+  const body = { ...only(match, ['home', 'away']), date: anyDate(league) };
+  const { ok } = await sendAs(league, forMatchWork(league, key), 'POST', league.path(key, '/fixtures/extra'), body);
+  if (!ok) return false;
+  league.irregular.add(`${key} ${pairKey(teamsOf(match))}`);
+  await league.check(doesWhatItSays, () => differences(body, only(league.matches(key).at(-1), Object.keys(body))));
+  return true;
+}
+
+async function removeMatch(league) {
+  const chosen = scheduledMatch(league);
+  const ok = await changeMatch(league, chosen, ['DELETE', `/fixtures/${chosen.match.number}`], { state: undefined });
+  if (ok) league.irregular.add(`${chosen.key} ${pairKey(teamsOf(chosen.match))}`);
+  return ok;
+}
+
 /** Moves a few matches of one competition and enters their results, all in one command. */
 async function sendBatch(league) {
   const { key } = unplayedMatch(league);
@@ -150,18 +169,29 @@ async function sendBatch(league) {
 export const actions = {
   'enter a result': { weight: 14, run: league => enterScore(league, unplayedMatch(league)) },
   'correct a result': { weight: 5, afterSeason: true, run: league => enterScore(league, playedMatch(league), 'PUT') },
-  'remove a result': {
+  'remove a result': { weight: 5, afterSeason: true, run: removeResult },
+  'correct a walkover to a score': {
     weight: 3,
     afterSeason: true,
-    // A result that was entered ahead of its date starts to count towards a suspension once it has been removed.
-    undoLeaves: ['suspensions'],
-    run: removeResult
+    run: league =>
+      enterScore(
+        league,
+        anyMatch(league, x => x.state === 'AWARDED'),
+        'PUT'
+      )
   },
-  'award a match': { weight: 4, run: league => award(league, unplayedMatch(league)) },
+  'correct a result to a walkover': {
+    weight: 3,
+    afterSeason: true,
+    run: league => award(league, playedMatch(league, league.divisions), 'PUT')
+  },
+  'award a match': { weight: 6, run: league => award(league, unplayedMatch(league)) },
   'abandon a match': { weight: 2, run: abandon },
   'postpone a match': { weight: 4, run: postpone },
   'move a match': { weight: 6, run: league => moveMatch(league, unplayedMatch(league)) },
   'reverse a match': { weight: 3, run: reverse },
   'void a match': { weight: 2, run: makeVoid },
+  'add an extra match': { weight: 1, run: addMatch },
+  'remove a match': { weight: 1, run: removeMatch },
   'send a batch of commands': { weight: 2, run: sendBatch }
 };

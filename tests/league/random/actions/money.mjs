@@ -1,29 +1,74 @@
-// The treasurer's work. It has its own random choices, and is done between the secretary's steps.
+// Fees, payments and the invariants about the clubs' accounts.
 import { invariant } from '../findings.mjs';
-import { balanceFaults, byTeam, entriesOf, fineFaults, sumOf } from '../model/money.mjs';
+import { FineBook } from '../model/fines.mjs';
+import {
+  balanceFaults,
+  byTeam,
+  entriesOf,
+  fineFaults,
+  overdueFaults,
+  pounds,
+  proposalFaults,
+  sumOf
+} from '../model/money.mjs';
 import { differences, unless } from '../model/values.mjs';
+import { addRead, afterRead } from '../reads.mjs';
+import { forMoneyWork, pyramidOf, sendAs } from './roles.mjs';
 
 const addsUp = invariant('balances equal charges minus payments');
 const ledgersAgree = invariant("a team's ledger has its debt");
-const finesFollow = invariant('fines follow walkovers');
+const finesFollow = invariant('fines follow the tariff');
+const proposalsFollow = invariant('proposed fines follow the tariff');
+const debtsFallDue = invariant('debts become overdue after 14 days');
 const oneAccount = invariant("a club's teams and their duplicates share one account");
 const isDivided = invariant("a payment is divided between its club's teams");
 const importsOnce = invariant('a bank statement is recorded once');
 
-const pounds = units => ({ currency: 'GBP', minor_units: units });
-const moneyPath = (pyramid, rest = '') => `/v1/pyramids/${pyramid}/money${rest}`;
+export const moneyPath = (pyramid, rest = '') => `/v1/pyramids/${pyramid}/money${rest}`;
 
-/** All clubs' statements, including those of a league that has joined. */
-async function readStatements({ client }) {
-  const statements = [];
-  for (const pyramid of ['vale', 'dale'])
-    for (const listed of (await client.get(moneyPath(pyramid))).clubs ?? [])
-      statements.push(
-        client
-          .must('GET', `/v1/leagues/${pyramid}/teams/${listed.team}/statement`)
-          .then(x => ({ ...x, listed, pyramid }))
-      );
-  return Promise.all(statements);
+/** @returns {FineBook} */
+export const fineBookOf = ({ records }) => (records.fines ??= new FineBook());
+
+/** Records a fine that was sent by hand. With a negative amount, it refunds the one that has the same reason. */
+export function followManualFine(league, team, { amount, reason }) {
+  const [book, units] = [fineBookOf(league), Number(amount.minor_units)];
+  if (units > 0) book.add({ offence: 'MANUAL', state: 'ISSUED', team, amount: units, reason });
+  else book.cancel(x => x.reason === reason);
+}
+
+/** Who owes what, by league. A league that has joined keeps its accounts, even after its teams have moved across. */
+addRead('money', async ({ client, records, divisions }) => {
+  records.pyramids ??= [...new Set(divisions.map(pyramidOf))];
+  return Object.fromEntries(
+    await Promise.all(records.pyramids.map(async x => [x, await client.must('GET', moneyPath(x))]))
+  );
+});
+
+afterRead(league => {
+  const [book, { season, today, now, records }] = [fineBookOf(league), league];
+  book.followDate(season, today);
+  for (const key of league.competitions) book.followCompetition(key, season, today, now[key]);
+  (records.finesByRead ??= new WeakMap()).set(now, book.fines);
+});
+
+/**
+ * All clubs' statements. To save requests, one is read again only if its club's balance or the tester's records for it
+ * have changed, or if it is that club's turn.
+ */
+export function readStatements(league, isFresh = false) {
+  const { client, records, booked, now, step } = league;
+  const known = (records.statements ??= new Map());
+  const read = async (pyramid, { date, clubs }, listed, place) => {
+    const isOwn = x => listed.teams.some(y => y.team === x.team);
+    const basis = JSON.stringify([date, listed, booked.filter(isOwn).length, fineBookOf(league).fines.filter(isOwn)]);
+    const path = `/v1/leagues/${pyramid}/teams/${listed.team}/statement`;
+    if (isFresh || known.get(path)?.basis !== basis || place === step % clubs.length)
+      known.set(path, { ...(await client.must('GET', path)), listed, pyramid, basis });
+    return known.get(path);
+  };
+  return Promise.all(
+    Object.entries(now.money).flatMap(([pyramid, book]) => book.clubs.map((x, i) => read(pyramid, book, x, i)))
+  );
 }
 
 function groupingFaults(statements, { now, divisions, list }) {
@@ -37,14 +82,16 @@ function groupingFaults(statements, { now, divisions, list }) {
 
 /** The invariants about money that hold after every action. */
 export async function checkMoney(league) {
-  let [readAt, statements] = [];
+  let [readAt, statements] = [league.now, await readStatements(league)];
   const check = (name, findProblems) =>
     league.check(name, async () => {
-      if (readAt !== league.now) [readAt, statements] = [league.now, await readStatements(league)];
-      return findProblems();
+      if (readAt !== league.now) [readAt, statements] = [league.now, await readStatements(league, true)];
+      return findProblems(fineBookOf(league).fines);
     });
-  await check(addsUp, () => balanceFaults(statements, league.booked));
-  await check(finesFollow, () => league.divisions.flatMap(key => fineFaults(statements, league.list(key))));
+  await check(finesFollow, fines => fineFaults(statements, fines));
+  await check(proposalsFollow, fines => proposalFaults(Object.values(league.now.money), fines));
+  await check(addsUp, fines => balanceFaults(statements, league.booked, fines));
+  await check(debtsFallDue, () => overdueFaults(statements, league.today));
   await check(oneAccount, () => groupingFaults(statements, league));
   await check(ledgersAgree, () => {
     const parts = entriesOf(statements).flatMap(x => x.parts.filter(part => part.team in league.now.teams));
@@ -53,23 +100,26 @@ export async function checkMoney(league) {
 }
 
 async function anyStatement(league, fits = () => true) {
-  return league.treasurer.pick((await readStatements(league)).filter(fits));
+  return league.random.pick((await readStatements(league)).filter(fits).map(x => ({ ...x, team: x.club.team })));
 }
+
+const sendAsTreasurer = (league, pyramid, rest, body) =>
+  sendAs(league, forMoneyWork(league, pyramid), 'POST', moneyPath(pyramid, rest), body);
 
 /** Charges some teams of one league. */
 async function charge(league) {
-  const { treasurer } = league;
-  const pyramidOf = team => league.now.teams[team].league.split('.')[0];
-  const sample = treasurer.sample(Object.keys(league.now.teams), 1 + treasurer.below(12));
-  const teams = sample.filter(x => pyramidOf(x) === pyramidOf(sample[0]));
-  const amount = 1 + treasurer.below(20000);
+  const { random } = league;
+  const leagueOf = team => pyramidOf(league.now.teams[team].league);
+  const sample = random.sample(Object.keys(league.now.teams), 1 + random.below(6));
+  const teams = sample.filter(x => leagueOf(x) === leagueOf(sample[0]));
+  const amount = 1 + random.below(20000);
   const body = { teams, amount: pounds(amount), title: 'Entry fee' };
   league.booked.push(...teams.map(team => ({ team, amount })));
-  return (await league.sendValid('POST', moneyPath(pyramidOf(teams[0]), '/charges'), body)).ok;
+  return (await sendAsTreasurer(league, leagueOf(teams[0]), '/charges', body)).ok;
 }
 
 async function record(league, { pyramid, club }, item) {
-  const { ok, json } = await league.send('POST', moneyPath(pyramid, '/payments'), { payments: [item] });
+  const { ok, json } = await sendAsTreasurer(league, pyramid, '/payments', { payments: [item] });
   if (!ok) return false;
   const parts = json.entries.flatMap(x => x.parts).filter(x => club.teams.some(y => y.team === x.team));
   league.expect(isDivided, differences(item.amount.minor_units * (item.kind === 'REFUND' ? 1 : -1), sumOf(parts)));
@@ -78,10 +128,10 @@ async function record(league, { pyramid, club }, item) {
 }
 
 const recordAny = (kind, most, fits) => async league => {
-  const { treasurer } = league;
+  const { random } = league;
   const statement = await anyStatement(league, fits);
-  const { team } = treasurer.pick(statement.club.teams);
-  return record(league, statement, { team, kind, amount: pounds(1 + treasurer.below(most)) });
+  const { team } = random.pick(statement.club.teams);
+  return record(league, statement, { team, kind, amount: pounds(1 + random.below(most)) });
 };
 
 async function importStatement(league) {
@@ -99,25 +149,31 @@ async function importStatement(league) {
   return true;
 }
 
+/** Fines have their own action. */
 async function reverse(league) {
-  const statements = await readStatements(league);
-  const { pyramid } = league.treasurer.pick(statements);
-  const entries = entriesOf(statements.filter(x => x.pyramid === pyramid));
-  const { entry, kind } = league.treasurer.pick(entries);
-  const { ok } = await league.send('POST', moneyPath(pyramid, `/entries/${entry}/reversal`), {});
+  const statement = await anyStatement(league, x => x.lines.some(y => y.entry.kind !== 'FINE'));
+  const { entry, kind } = league.random.pick(entriesOf([statement]).filter(x => x.kind !== 'FINE'));
+  // A team that changed club has taken its part of the entry to another statement.
+  const entries = entriesOf((await readStatements(league)).filter(x => x.pyramid === statement.pyramid));
+  const { ok } = await sendAsTreasurer(league, statement.pyramid, `/entries/${entry}/reversal`, {});
   const parts = entries.filter(x => x.entry === entry).flatMap(x => x.parts);
-  if (ok && !['FINE', 'WRITE_OFF'].includes(kind))
-    league.booked.push(...parts.map(x => ({ team: x.team, amount: -x.amount })));
+  if (ok && kind !== 'WRITE_OFF') league.booked.push(...parts.map(x => ({ team: x.team, amount: -x.amount })));
   return ok;
 }
 
-const task = run => ({ weight: 0, isCompound: true, run });
+const task = (weight, run) => ({ weight, afterSeason: true, isCompound: true, run });
 
 export const actions = {
-  'charge teams': task(charge),
-  'record a payment': task(recordAny('PAYMENT', 25000)),
-  'record a refund': task(recordAny('REFUND', 5000, x => x.lines.some(y => y.entry.kind === 'PAYMENT'))),
-  'write off a debt': task(recordAny('WRITE_OFF', 5000, x => x.club.balance > 0)),
-  'import a bank statement': task(importStatement),
-  'reverse an entry': task(reverse)
+  'charge teams': task(2, charge),
+  'record a payment': task(2, recordAny('PAYMENT', 25000)),
+  'record a refund': task(
+    1,
+    recordAny('REFUND', 5000, x => x.lines.some(y => y.entry.kind === 'PAYMENT'))
+  ),
+  'write off a debt': task(
+    2,
+    recordAny('WRITE_OFF', 5000, x => x.club.balance > 0)
+  ),
+  'import a bank statement': task(1, importStatement),
+  'reverse an entry': task(2, reverse)
 };

@@ -1,5 +1,4 @@
 // Transfers and erasures.
-import { eventually } from '../../../support/cluster/real_cluster.mjs';
 import { anyTeam } from '../choices.mjs';
 import { invariant } from '../findings.mjs';
 import { leaguePath } from '../league.mjs';
@@ -27,7 +26,7 @@ async function erase(league) {
   const tables = () => league.divisions.map(key => league.now[key].table);
   const [before, path] = [tables(), `${leaguePath}/people/${player}/erasure`];
   if (!(await league.send('POST', path, { confirm: player })).ok) return false;
-  await eventually(async () => (await league.client.get(path)).stage !== 'ERASURE_ORDERED', 'the erasure');
+  await league.eventually(async () => (await league.client.get(path)).stage !== 'ERASURE_ORDERED', 'the erasure');
   await league.read();
   const mentions = new RegExp(`.{0,80}${name}\\b`, 'g');
   await league.check(

@@ -1,11 +1,15 @@
 // Starting the next season, and undoing that.
 import { invariant } from '../findings.mjs';
 import { leaguePath } from '../league.mjs';
+import { tariffOf } from '../model/fines.mjs';
 import { playingTeams } from '../model/matches.mjs';
 import { clubMates, finalists, ranking } from '../model/promotion.mjs';
+import { restorable } from '../model/undo.mjs';
 import { differences, indexed, only, unless, without } from '../model/values.mjs';
+import { NothingToChoose } from '../random.mjs';
 import { saveCalendar } from '../set_up.mjs';
 import { suspendedPlayers, suspensions } from './discipline.mjs';
+import { enteredPlacements, hasEntries } from './entries.mjs';
 import { joinedDivision } from './joining.mjs';
 import { matchesOf, sharedPlayOff } from './play_offs.mjs';
 
@@ -19,12 +23,15 @@ const keepsOldTables = invariant('the rollover keeps old tables');
 const previewWasTrue = invariant("the rollover's preview was true");
 const keepsSquads = invariant('the rollover keeps squads');
 const keepsSuspensions = invariant('the rollover keeps suspensions');
+const keepsTariffs = invariant('the rollover keeps tariffs');
+const isRepeatable = invariant('a rollover that is undone at once restores every read, and can be repeated');
 const undoNeedsReason = invariant('undoing a rollover is refused only after a result or a join');
 const undoRestores = invariant('undoing a rollover restores the old season and removes the new one');
 const placingsAreRemembered = invariant('manual placings are remembered');
 
 const maxPreviews = 8;
 
+const isLeaving = placement => !placement.to_league;
 const blocksOf = plan => plan.issues.filter(x => x.blocks);
 
 /** Each team of a plan, with its next division as `to_league`. */
@@ -38,7 +45,7 @@ const sharesDivision = (now, teams, { from_team, to_league }) =>
   teams.some(x => x.to_league === to_league && clubMates(now, from_team).includes(x.from_team));
 
 /** Confirming every team's place settles any ties. A club's second team moves, and a small division gets a new team. */
-function placementsFor(league, plan) {
+function placementsFor(league, plan, earlier) {
   const teams = plannedTeams(plan);
   for (const { kind, league: key } of blocksOf(plan)) {
     const to_league = plan.divisions.find(x => [x.league, x.from_league].includes(key))?.league;
@@ -47,17 +54,20 @@ function placementsFor(league, plan) {
     if (kind === 'CLUB_TWICE_IN_DIVISION' && second)
       second.to_league = plan.divisions.findLast(x => x.league !== to_league).league;
   }
-  return teams.map(placementOf);
+  const renamed = x => earlier.find(y => y.team && y.team === x.team && y.name)?.name;
+  const kept = teams.map(placementOf).map(x => (renamed(x) ? { ...x, name: renamed(x) } : x));
+  return [...kept, ...earlier.filter(isLeaving)];
 }
 
 /** The plan, and the manual placings that it needed. */
 async function planRollover(league) {
   const preview = placements => league.client.must('POST', league.seasonPath('/rollover/preview'), { placements });
   const newTeams = () => (league.random.chance(0.5) ? [{ name: league.newName('Fresh'), to_league: 'vale.2' }] : []);
-  let placements = league.rollover?.placements ?? newTeams();
+  const isRepeated = league.rollover?.season === league.season;
+  let placements = isRepeated ? league.rollover.placements : [...(await enteredPlacements(league)), ...newTeams()];
   let plan = await preview(placements);
   for (let i = 1; i < maxPreviews && blocksOf(plan).length > 0; ++i)
-    plan = await preview((placements = placementsFor(league, plan)));
+    plan = await preview((placements = placementsFor(league, plan, placements)));
   return { plan, placements };
 }
 
@@ -87,7 +97,11 @@ async function checkPromotions(league, plan) {
 
 async function checkPlan(league, plan, placements) {
   const [{ now }, teams] = [league, plannedTeams(plan)];
-  const staying = league.divisions.flatMap(key => playingTeams(league.list(key)));
+  const playing = league.divisions.flatMap(key => playingTeams(league.list(key)));
+  const staying = without(
+    playing,
+    placements.filter(isLeaving).map(x => x.team)
+  );
   league.expect(
     losesNoTeam,
     staying.filter(x => !teams.some(y => y.from_team === x))
@@ -119,7 +133,12 @@ async function checkNewSeason(league, teams, old, suspended) {
   });
 }
 
+const canRollOver = league =>
+  league.divisions.every(key => league.list(key).complete) && league.now.paths.length === league.divisions.length - 1;
+
 async function rollOver(league) {
+  const shared = await sharedPlayOff(league);
+  if (!canRollOver(league) || (shared?.stages && !shared.complete)) throw new NothingToChoose();
   const { client, year } = league;
   const { plan, placements } = await planRollover(league);
   league.expect(
@@ -143,6 +162,10 @@ async function rollOver(league) {
   await saveCalendar(league);
   await league.read();
   await checkNewSeason(league, teams, old, suspended);
+  const tariffIn = (now, key) => tariffOf(now[key].desk.rules);
+  await league.check(keepsTariffs, () =>
+    plan.divisions.flatMap(x => differences(tariffIn(old, x.from_league), tariffIn(league.now, x.league), [], x.league))
+  );
   const listed = league.divisions.flatMap(key => league.now.lists[key].map(team => [team, key]));
   league.homes = { ...Object.fromEntries(listed), ...indexed(teams, 'team', x => x.to_league) };
   return true;
@@ -159,10 +182,12 @@ async function checkUndone(league, removedPaths) {
   ]);
   const choices = await league.client.must('GET', league.seasonPath('/rollover/choices'));
   const given = choices.placements.map((x, i) => only(x, Object.keys(placements[i] ?? x)));
-  league.expect(placingsAreRemembered, differences(placements, given));
+  // Entry forms come before what is remembered, and are checked before the first attempt.
+  if (!hasEntries(league)) league.expect(placingsAreRemembered, differences(placements, given));
 }
 
 async function undoRollover(league) {
+  if (!league.rollover || league.rollover.season === league.season) throw new NothingToChoose();
   const { ended, season } = league.rollover;
   const path = `${leaguePath}/seasons/${season}/rollover/undo`;
   const preview = await league.send('POST', path, { preview: true });
@@ -182,7 +207,26 @@ async function undoRollover(league) {
   return true;
 }
 
+/** The undo leaves the new season's calendar, and the rollover's new teams as former ones. */
+async function rollOverTwice(league) {
+  const reads = () => restorable(league.now, league.competitions);
+  const isRestored = wanted =>
+    league.check(isRepeatable, () => differences(wanted, reads(), ['revision', 'deadline_ms']));
+  const before = reads();
+  if (!(await rollOver(league))) return false;
+  const first = reads();
+  if (!(await undoRollover(league))) return true;
+  await isRestored(before);
+  if (!(await rollOver(league))) return false;
+  await isRestored(first);
+  return true;
+}
+
 export const actions = {
-  'start the next season': { weight: 0, isCompound: true, run: rollOver },
+  'start the next season': {
+    weight: 0,
+    isCompound: true,
+    run: league => (league.random.chance(0.25) ? rollOverTwice : rollOver)(league)
+  },
   'undo the start of the season': { weight: 0, isCompound: true, run: undoRollover }
 };

@@ -33,5 +33,5 @@ async function planSplit(league) {
 export const actions = {
   'adjust points': { weight: 3, afterSeason: true, run: adjustPoints },
   'change the rules': { weight: 2, run: changeRules },
-  'plan a split': { weight: 1, run: planSplit }
+  'plan a split': { weight: 2, run: planSplit }
 };

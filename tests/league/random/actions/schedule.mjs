@@ -4,7 +4,6 @@ import { invariant } from '../findings.mjs';
 import { cup, leaguePath } from '../league.mjs';
 import { describe, involves, slotFields, teamsOf } from '../model/matches.mjs';
 import { differences, only } from '../model/values.mjs';
-import { today } from '../servers/clock.mjs';
 
 const closedPitchIsFree = invariant('no match stays on a closed pitch');
 const pitchChangesFirst = invariant('a match changes pitch before it changes date');
@@ -69,7 +68,7 @@ const atRecOn = (league, date) => everyMatch(league).filter(x => x.date === date
 /** Closes the pitch of one match on its date, which reopens any other, and finds new dates. */
 async function closePitch(league) {
   const { random } = league;
-  const isDue = x => x.state === 'SCHEDULED' && x.date > today;
+  const isDue = x => x.state === 'SCHEDULED' && x.date > league.today;
   const isAlone = x => atRecOn(league, x.date).length === 1 && clashesOf(league, x).length === 0;
   const booked = everyMatch(league).filter(x => isDue(x) && x.pitch && isAtRec(league, x.key, x));
   const match = random.pick(booked.filter(x => isAlone(x) || random.chance(0.3)));

@@ -43,16 +43,22 @@ async function advance(league, key) {
   return true;
 }
 
+function checkFinishedCup(league) {
+  const { winner, withdrawn, format } = league.now.cup;
+  const isForfeited = withdrawn.length > 0 || league.matches(cup).some(x => x.score?.award === 'TO_NOBODY');
+  league.expect(cupHasWinner, unless(winner || isForfeited, 'no winner'));
+  if (format.every_place) league.expect(everyTeamIsPlaced, positionFaults(league.now.cup));
+}
+
 async function finish(league) {
   for (const key of [cup, ...league.divisions]) {
     for (let batch = 0; batch < maxBatches; ++batch) if (!(await advance(league, key))) break;
   }
   await playSharedPlayOff(league);
-  await league.check(canBeFinished, () => league.competitions.filter(key => !league.list(key).complete));
-  const { winner, withdrawn, format } = league.now.cup;
-  const isForfeited = withdrawn.length > 0 || league.matches(cup).some(x => x.score?.award === 'TO_NOBODY');
-  league.expect(cupHasWinner, unless(winner || isForfeited, 'no winner'));
-  if (format.every_place) league.expect(everyTeamIsPlaced, positionFaults(league.now.cup));
+  const hasCup = Boolean(league.now.cup.stages);
+  const keys = hasCup ? league.competitions : league.divisions;
+  await league.check(canBeFinished, () => keys.filter(key => !league.list(key).complete));
+  if (hasCup) checkFinishedCup(league);
   league.expect(auditPasses, (await league.server.run('audit')).problems);
   return true;
 }

@@ -4,8 +4,7 @@ import { invariant } from '../findings.mjs';
 import { cup } from '../league.mjs';
 import { activeTeams, describe, involves, isOpen, pairKey, playingTeams, teamsOf } from '../model/matches.mjs';
 import { listDifferences, without } from '../model/values.mjs';
-import { today } from '../servers/clock.mjs';
-import { suspensions } from './discipline.mjs';
+import { hasCards, suspensions } from './discipline.mjs';
 
 const moveKeepsSquads = invariant('a move keeps squads');
 const leavingKeepsSuspensions = invariant('a move or a withdrawal keeps suspensions as they are');
@@ -14,6 +13,8 @@ const replacementTakesDates = invariant("a replacement takes the folded team's d
 
 /** Larger divisions only make a run slower. */
 const maxTeams = 8;
+
+export const hasRoom = (league, key) => activeTeams(league.list(key)).length < maxTeams;
 
 /** Smaller divisions could not promote and relegate. */
 const canLoseTeam = (league, key) => activeTeams(league.list(key)).length > 3;
@@ -37,7 +38,7 @@ async function leave(league, { team, key }, path, body) {
   if (!(await league.send('POST', path, { team, ...body })).ok) return false;
   if (body.to_league) league.homes[team] = body.to_league;
   // A walkover gives a postponed match its former date, and so moves the suspensions for its cards.
-  if (!open.some(x => !x.date && league.withCards.has(league.path(key, `/${x.number}`))))
+  if (!open.some(x => !x.date && hasCards(league, key, x)))
     await league.check(leavingKeepsSuspensions, () => listDifferences(before, suspensions(league)));
   if (!wasStarted && key !== cup && !body.results_stand)
     await league.check(noVoidMatches, () => open.flatMap(x => league.match(key, x.number) ?? []).map(describe));
@@ -60,8 +61,8 @@ async function enterLate(league, key, more = {}) {
 }
 
 async function enterAnyDivision(league) {
-  const hasRoom = key => !league.list(key).complete && activeTeams(league.list(key)).length < maxTeams;
-  return Boolean(await enterLate(league, league.random.pick(league.divisions.filter(hasRoom))));
+  const fits = key => !league.list(key).complete && hasRoom(league, key);
+  return Boolean(await enterLate(league, league.random.pick(league.divisions.filter(fits))));
 }
 
 async function move(league, team, target, more = {}) {
@@ -111,7 +112,7 @@ async function replace(league) {
   const datesOf = (team, fits) =>
     league
       .matches(key)
-      .filter(x => x.state === 'SCHEDULED' && x.date > today && involves(x, team) && fits(x))
+      .filter(x => x.state === 'SCHEDULED' && x.date > league.today && involves(x, team) && fits(x))
       .map(x => `${x.date} ${x.time} ${x.home === team ? `v ${x.away}` : `at ${x.home}`}`);
   const dates = datesOf(folded.team, x => isPlain(league, key, x));
   if (!(await withdraw(league, folded))) return false;

@@ -25,6 +25,9 @@ export const playingTeams = list =>
     list.rules.withdrawn.map(x => x.team)
   );
 
+/** Whether neither team of a match has left. */
+export const isBetweenPlayingTeams = (list, match) => teamsOf(match).every(x => playingTeams(list).includes(x));
+
 /** A team that has left has nothing to play, and no match is void for a departure that was reversed. */
 export function departureFaults(list) {
   const playing = playingTeams(list);

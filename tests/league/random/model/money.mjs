@@ -1,11 +1,17 @@
-// What the clubs should owe, from the tester's own record of charges and payments.
+// What the clubs should owe, from the tester's own record of charges, fines and payments.
+import { addDays } from './dates.mjs';
 import { differences, listDifferences, unless } from './values.mjs';
 
-export const walkoverFine = 2500;
+/** The default time for paying a fee or a fine. */
+const paymentDays = 14;
+
+export const pounds = units => ({ currency: 'GBP', minor_units: units });
 
 export const sumOf = items => items.reduce((sum, x) => sum + Number(x.amount), 0);
 
 export const entriesOf = statements => statements.flatMap(x => x.lines.map(line => line.entry));
+
+const isStanding = entry => !entry.reverses && !entry.reversed_by;
 
 /** Sums by team, without those that are 0. */
 export function byTeam(parts) {
@@ -14,16 +20,17 @@ export function byTeam(parts) {
   return Object.fromEntries(Object.entries(sums).filter(([, sum]) => sum !== 0));
 }
 
-/** @param {{team: string, amount: number}[]} booked Fees, payments and refunds. */
-export function balanceFaults(statements, booked) {
+/**
+ * @param {{team: string, amount: number}[]} booked Fees, payments and refunds.
+ * @param {import('./fines.mjs').Fine[]} fines
+ */
+export function balanceFaults(statements, booked, fines) {
   const entries = entriesOf(statements);
-  const fines = entries
-    .filter(x => x.cause && !x.reversed_by)
-    .map(x => ({ team: x.parts[0].team, amount: walkoverFine }));
   // Reversing a charge can reduce its write-off, so those are checked only when they are recorded.
-  const writeOffs = entries.filter(x => x.kind === 'WRITE_OFF' && !x.reverses && !x.reversed_by).flatMap(x => x.parts);
+  const writeOffs = entries.filter(x => x.kind === 'WRITE_OFF' && isStanding(x)).flatMap(x => x.parts);
+  const wanted = byTeam([...booked, ...fines.filter(x => x.state === 'ISSUED'), ...writeOffs]);
   return [
-    ...differences(byTeam([...booked, ...fines, ...writeOffs]), byTeam(entries.flatMap(x => x.parts))),
+    ...differences(wanted, byTeam(entries.flatMap(x => x.parts))),
     ...statements.flatMap(x => {
       const sum = sumOf(entriesOf([x]).flatMap(entry => entry.parts));
       return unless(
@@ -34,21 +41,60 @@ export function balanceFaults(statements, booked) {
   ];
 }
 
-/** Every walkover that counts has one fine, and a match that is open or was played has none. */
-export function fineFaults(statements, { league, season, fixtures, rules }) {
-  const gone = [...rules.withdrawn.map(x => x.team), ...rules.moved, ...rules.mergers.map(x => x.duplicate)];
-  const counting = fixtures.filter(x => x.state !== 'VOID' && !gone.includes(x.home) && !gone.includes(x.away));
-  const losers = x => ({ TO_HOME: [x.away], TO_AWAY: [x.home], TO_NOBODY: [x.home, x.away] })[x.score?.award] ?? [];
-  const fines = entriesOf(statements)
-    .filter(({ cause }) => cause?.league === league && cause.season === season)
-    .filter(x => !(x.withdrawn && x.reversed_by) && counting.some(y => y.number === x.cause.number));
+/** Describes a fine, so that one of the tester's and its entry in a statement are described alike. */
+export function describeFine({ state, team, amount, offence, reason, key, season, number }) {
+  const cause = offence === 'MANUAL' ? `"${reason}"` : `${offence} in match ${number} of ${key} ${season}`;
+  return `${state} fine of ${amount} for ${team}: ${cause}`;
+}
+
+export function fineOf({ parts: [{ team, amount }], cause, title, reversed_by }) {
+  const about = cause ? { ...cause, key: cause.league } : { offence: 'MANUAL', reason: title };
+  return { ...about, team, amount: Number(amount), state: reversed_by ? 'WAIVED' : 'ISSUED' };
+}
+
+/** The entries for fines, apart from those that were reversed because their cause was undone. */
+export const fineEntries = statements =>
+  entriesOf(statements).filter(x => x.kind === 'FINE' && !x.reverses && !(x.withdrawn && x.reversed_by));
+
+export function fineFaults(statements, fines) {
   return listDifferences(
-    counting.filter(x => x.cause !== 'TEAM_WITHDREW').flatMap(x => losers(x).map(team => `${x.number} ${team}`)),
-    fines.map(({ cause, parts }) => {
-      // A fine stays with its team when a merger puts another one in the match.
-      const { home, away } = counting.find(x => x.number === cause.number);
-      const isMerged = ![home, away].includes(parts[0].team);
-      return `${cause.number} ${isMerged ? [home, away].find(x => x !== cause.other_team) : parts[0].team}`;
-    })
+    fines.filter(x => ['ISSUED', 'WAIVED'].includes(x.state)).map(describeFine),
+    fineEntries(statements).map(fineOf).map(describeFine)
   );
+}
+
+/** A list of proposals names a fine only by its team's name and its amount. `books` are answers of money.balances. */
+export function describeProposal(books, { team, amount }) {
+  const name = books.flatMap(x => x.clubs.flatMap(club => club.teams)).find(x => x.team === team)?.name;
+  return `${amount} for ${name}`;
+}
+
+export const describeListed = ({ name, amount }) => `${amount.minor_units} for ${name}`;
+
+export function proposalFaults(books, fines) {
+  return listDifferences(
+    fines.filter(x => x.state === 'PROPOSED').map(x => describeProposal(books, x)),
+    books.flatMap(x => x.proposed.map(describeListed))
+  );
+}
+
+/** Payments settle what is due first, so a club's balance consists of its latest charges, and then of its refunds. */
+function overdueOf({ lines, club }, today) {
+  const charges = lines.filter(x => x.amount > 0 && isStanding(x.entry));
+  let rest = Math.max(0, Number(club.balance));
+  const unpaid = (isRefund, isOverdue) => {
+    const fits = ({ kind, due, date }) => (kind === 'REFUND') === isRefund && (due || date) < today === isOverdue;
+    const part = Math.min(rest, sumOf(charges.filter(x => fits(x.entry))));
+    rest -= part;
+    return isOverdue ? part : 0;
+  };
+  return unpaid(false, false) + unpaid(false, true) + unpaid(true, false) + unpaid(true, true);
+}
+
+export function overdueFaults(statements, today) {
+  const invoices = entriesOf(statements).filter(x => ['FEE', 'FINE'].includes(x.kind) && !x.reverses);
+  return [
+    ...invoices.flatMap(x => differences(addDays(x.date, paymentDays), x.due, [], `${x.document} is due`)),
+    ...statements.flatMap(x => differences(overdueOf(x, today), Number(x.listed.overdue), [], x.club.name))
+  ];
 }

@@ -5,6 +5,7 @@ const shown = x => String(JSON.stringify(x)).slice(0, 250);
 
 /** One line for each place where two values differ, apart from the fields named in `ignored`. */
 export function differences(wanted, found, ignored = [], at = '') {
+  if (wanted === found) return [];
   const below = key => differences(wanted[key], found[key], ignored, `${at}/${key}`);
   if (isObject(wanted) && isObject(found))
     return Object.keys({ ...wanted, ...found })
@@ -17,7 +18,7 @@ export function differences(wanted, found, ignored = [], at = '') {
     return differences(indexed(wanted, 'number'), indexed(found, 'number'), ignored, `${at}/number`).concat(
       `${at}: expected ${wanted.length} items, found ${found.length}`
     );
-  return wanted === found ? [] : [`${at}: expected ${shown(wanted)}, found ${shown(found)}`];
+  return [`${at}: expected ${shown(wanted)}, found ${shown(found)}`];
 }
 
 /** The items of `all` that remain when each of `removed` is taken out once. */

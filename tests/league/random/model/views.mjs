@@ -1,8 +1,7 @@
 // What a fixture list's CSV, iCalendar and HTML forms must say about each match.
+import { offsetMsOn } from './dates.mjs';
 import { activeTeams, namesIn, teamsOf } from './matches.mjs';
 import { differences, indexed, only, unless } from './values.mjs';
-
-export const timeZone = 'Europe/London';
 
 function csvRows(text) {
   const rows = [[]];
@@ -17,13 +16,10 @@ function csvRows(text) {
 
 const byNumber = (text, pattern) => Object.fromEntries([...text.matchAll(pattern)].map(x => [x[1], x[2]]));
 
-const localHour = new Intl.DateTimeFormat('en-GB', { timeZone, hour: 'numeric', hourCycle: 'h23' });
-
 /** The start of a match as iCalendar writes it: in UTC, or as a date if it has no time. */
 function stampOf({ date, time }) {
   if (!time) return date.replaceAll('-', '');
-  const offsetHours = Number(localHour.format(new Date(`${date}T12:00Z`))) - 12;
-  const start = new Date(Date.parse(`${date}T${time}Z`) - offsetHours * 3600000);
+  const start = new Date(Date.parse(`${date}T${time}Z`) - offsetMsOn(date));
   return start.toISOString().slice(0, 16).replaceAll(/[-:]/g, '');
 }
 

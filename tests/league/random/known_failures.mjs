@@ -1,0 +1,113 @@
+// Faults of undo that are not fixed yet. The match desk takes an undo for a new change, so it judges the restored
+// match again, without what it had discarded. Each entry allows only the differences that its own cause explains.
+import { undoRestores } from './actions/history.mjs';
+import { fineBookOf } from './actions/money.mjs';
+import { knownFailure } from './findings.mjs';
+import { teamsOf } from './model/matches.mjs';
+import { describeProposal } from './model/money.mjs';
+import { suspensionKey } from './model/undo.mjs';
+import { without } from './model/values.mjs';
+
+/**
+ * @param {RegExp} pattern The differences that it may explain.
+ * @param {(league: import('./league.mjs').League, ...groups: string[]) => boolean} explains
+ */
+function undoFailure(name, pattern, explains) {
+  const matches = (problem, league) => {
+    const found = pattern.exec(problem);
+    return Boolean(found) && explains(league, ...found.slice(1));
+  };
+  knownFailure(name, { invariant: undoRestores, matches });
+}
+
+/** The matches that the undone action changed in one of `fields`, each as it was before and after that action. */
+function changedMatches({ records: { undo }, competitions }, fields) {
+  const valueOf = match => JSON.stringify(fields.map(x => match?.[x]));
+  const isStruck = (now, key, match) =>
+    now[key].table.rows && teamsOf(match).some(team => !now[key].table.rows.some(x => x.team === team));
+  return competitions.flatMap(key =>
+    undo.before[key].fixtures.fixtures
+      .map(was => ({ key, was, became: undo.between[key].fixtures.fixtures.find(x => x.number === was.number) }))
+      .filter(
+        ({ was, became }) =>
+          valueOf(was) !== valueOf(became) ||
+          (fields.includes('state') && isStruck(undo.before, key, was) !== isStruck(undo.between, key, became))
+      )
+  );
+}
+
+const hasChanged = (league, key, number, fields) =>
+  changedMatches(league, fields).some(x => x.key === key && x.was.number === Number(number));
+
+/**
+ * Whether the action and its undo have cancelled or issued one of the club's fines for these offences. The invariants
+ * about fines and balances still check the exact amounts.
+ */
+const isFineOf =
+  (...offences) =>
+  (league, club, proposal) => {
+    const [before, now] = [league.records.undo.fines, fineBookOf(league).fines];
+    const fines = [...without(before, now), ...without(now, before)].filter(x => offences.includes(x.offence));
+    const books = Object.values(league.now.money);
+    if (proposal) return fines.some(x => describeProposal(books, x) === proposal);
+    const teams = books.flatMap(x => x.clubs).flatMap(x => (x.team === club ? x.teams.map(y => y.team) : []));
+    return fines.some(x => teams.includes(x.team));
+  };
+
+const debt = /^\/money\/(?:clubs\/\S+ ([^/:]+)|proposed\/([^:]+))/;
+
+undoFailure("an undo issues a new fine at today's tariff", debt, isFineOf('WALKOVER', 'CARDS'));
+
+undoFailure('an undo loses a late-result fine', debt, isFineOf('LATE_RESULT'));
+
+undoFailure(
+  "an undo does not bring back a club's report",
+  /^\/([^/]+)\/desk\/reports\/(\d+): .*, found undefined$/,
+  (league, key, number) => hasChanged(league, key, number, ['state', 'date', 'home', 'score'])
+);
+
+undoFailure(
+  "an undo loses a referee's answer",
+  /^\/([^/]+)\/desk\/(?:appointments\/(\d+)\/state: expected "ACCEPTED", found "APPOINTED"|declined\/(\d+): .*, found undefined)$/,
+  (league, key, accepted, declined) => hasChanged(league, key, accepted ?? declined, ['date', 'time', 'home'])
+);
+
+/** The team's walkovers, and its other results that `fit`, which the undo has restored. */
+const rejudged = (league, team, fits = () => false) =>
+  changedMatches(league, ['state', 'cause']).filter(
+    x => teamsOf(x.was).includes(team) && x.was.score && (x.was.state === 'AWARDED' || fits(x))
+  );
+
+/** A result is exempt from a suspension if it was entered before that began. */
+function isSuspensionRejudged(league, key, id) {
+  const [old, restored] = [league.records.undo.before, league.now].map(now =>
+    now[key].desk.suspensions.find(x => suspensionKey(x) === id)
+  );
+  const { team, already_played, played_elsewhere, league: origin } = old ?? restored;
+  const wasExempt = x =>
+    (x.key === (origin || key) && already_played.includes(x.was.number)) ||
+    played_elsewhere.some(y => y.league === x.key && y.number === x.was.number);
+  const most = rejudged(league, team, wasExempt).length;
+  return most > 0 && Math.abs((old?.left ?? 0) - (restored?.left ?? 0)) <= most;
+}
+
+undoFailure(
+  'an undo lengthens or shortens a suspension',
+  /^\/([^/]+)\/desk\/suspensions\/([^/:]+)(?::|\/left|\/already_played|\/played_elsewhere)/,
+  isSuspensionRejudged
+);
+
+undoFailure(
+  'an undo changes who is suspended in a line-up',
+  /^\/([^/]+)\/desk\/line_ups\/(\S+) /,
+  (league, key, team) =>
+    [league.records.undo.before, league.now]
+      .flatMap(now => now[key].desk.suspensions)
+      .some(x => x.team === team && isSuspensionRejudged(league, key, suspensionKey(x)))
+);
+
+undoFailure('an undo changes who is cup-tied', /^\/([^/]+)\/desk\/cup_tied\/([^/:]+)/, (league, key, player) =>
+  [league.records.undo.before, league.now]
+    .flatMap(now => now[key].desk.cup_tied)
+    .some(x => x.player === player && rejudged(league, x.team).some(y => y.key === key))
+);
