@@ -1,5 +1,5 @@
 # nodes/simulation/: whole clusters in one process, with a network, disks and a time that are simulated.
-touchline_library(simulation HEADERS actor LEVEL warm EXCEPT "^(guest|kit|world)/"
+touchline_library(simulation HEADERS actor LEVEL warm EXCEPT "^(guest|kit|life|world)/"
   LINKS touchline_cluster)
 
 # What the processes of a `world` preload. It replaces functions of the C library, so it must work without a sanitizer's runtime and
@@ -18,7 +18,7 @@ add_custom_command(OUTPUT guest_library.cpp
     -P ${PROJECT_SOURCE_DIR}/cmake/embed_guest.cmake
   DEPENDS touchline_guest world/guest_library.cpp.in ${PROJECT_SOURCE_DIR}/cmake/embed_guest.cmake
   COMMENT "" VERBATIM)
-touchline_library(world HEADERS actor LEVEL warm FOLDERS world GENERATED ${CMAKE_CURRENT_BINARY_DIR}/guest_library.cpp
+touchline_library(world HEADERS actor LEVEL warm FOLDERS life world GENERATED ${CMAKE_CURRENT_BINARY_DIR}/guest_library.cpp
   LINKS touchline_simulation)
 
 # The test kit, touchline/testing.hpp. It redirects the clock functions of whatever links it (kit/shifted_clocks.cpp), so programs

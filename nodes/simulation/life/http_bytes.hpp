@@ -1,0 +1,32 @@
+// HTTP/1.1 as the driver of a simulation needs it: one request or response for each connection.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace touchline::simulated {
+
+/// A request or a response.
+struct http_text {
+  /// Such as "GET /readyz HTTP/1.1" or "HTTP/1.1 200 OK".
+  std::string first_line;
+  /// Names are in lower case.
+  std::map<std::string, std::string> headers = {};
+  std::string body = {};
+
+  /// A word of the first line, from 0.
+  std::string word(size_t index) const;
+
+  /// The status of a response.
+  int status() const;
+};
+
+/// Adds the body's length, and asks the peer to close the connection afterwards.
+std::string write_http(const http_text& message);
+
+/// Empty while `bytes` are incomplete. `has_ended` says that the peer sends no more.
+std::optional<http_text> read_http(std::string_view bytes, bool has_ended);
+
+} // namespace touchline::simulated
