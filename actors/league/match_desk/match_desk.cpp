@@ -186,7 +186,10 @@ DeskRules rules_to_store(const state& now, DeskRules rules) {
       rules.clear_yellow_card_steps();
     return rules;
   }
-  const auto followed = default_rules(now);
+  auto followed = default_rules(now);
+  // The comparison takes an absent field for 0, which is not this one's default.
+  if (!followed.has_late_result_days())
+    followed.set_late_result_days(default_late_result_days);
   const auto* fields = DeskRules::descriptor();
   google::protobuf::util::MessageDifferencer differencer;
   differencer.set_message_field_comparison(google::protobuf::util::MessageDifferencer::EQUIVALENT);

@@ -62,6 +62,14 @@ test('a walkover that is restored while its result is struck out is fined again'
   await x.owes({ Bay: 25 });
 });
 
+test('a cup can ask for results on the day, although its divisions have the default deadline', async t => {
+  const { x } = await leagueWith(t, tariff);
+  await x.createCup('ash bay cove dale', [8, 9]);
+  await x.settle();
+  await x.send('PATCH', `${x.cup}/desk`, { rules: { late_result_days: 0 } });
+  assert.equal((await x.get(`${x.cup}/desk`)).rules.late_result_days, 0);
+});
+
 test('proposed fines are issued or dismissed, and go with their causes', async t => {
   const { site, x } = await leagueWith(t, { ...tariff, propose_fines: true });
   const proposed = async () => (await x.get(x.money)).proposed;
