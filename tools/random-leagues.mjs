@@ -1,10 +1,11 @@
 #!/usr/bin/env node
-// Plays random seasons on a real server, and checks invariants after each action (docs/reference/testing.md).
+// Plays random seasons in the simulator, and checks invariants after each action (docs/reference/testing.md).
 //
-//   tools/random-leagues.mjs [--seeds 3] [--first-seed N] [--steps 60] [--logs FOLDER] [--counts]
+//   tools/random-leagues.mjs [--seeds 10] [--first-seed N] [--steps 100] [--logs FOLDER] [--counts] [--no-shrink]
 //
-// The first seed is random by default. --steps is the number of actions in each season. --logs saves each seed's
-// commands, and --counts prints how often each action and invariant was used. Exits with 1 if a seed is broken.
+// The first seed is random by default. --steps is the number of actions in each seed. --logs saves each seed's commands,
+// and --counts prints how often each action, command and invariant was used. A broken seed is shrunk and printed as a
+// test, unless --no-shrink is given. Exits with 1 if a seed is broken.
 import { randomInt } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -18,16 +19,17 @@ function fail(message) {
 function readOptions() {
   const text = fallback => ({ type: 'string', default: fallback });
   const options = {
-    seeds: text('3'),
+    seeds: text('10'),
     'first-seed': text(String(randomInt(1000, 1e9))),
-    steps: text('60'),
+    steps: text('100'),
     logs: text(''),
-    counts: { type: 'boolean' }
+    counts: { type: 'boolean' },
+    'no-shrink': { type: 'boolean' }
   };
   try {
     return parseArgs({ options }).values;
   } catch (error) {
-    return fail(`${error.message}\nThe options are --seeds, --first-seed, --steps, --logs and --counts.`);
+    return fail(`${error.message}\nThe options are --seeds, --first-seed, --steps, --logs, --counts and --no-shrink.`);
   }
 }
 
@@ -39,20 +41,23 @@ if (values.logs) mkdirSync(values.logs, { recursive: true });
 
 // The test helpers read this variable when they are loaded.
 process.env.TOUCHLINE_BINARY_DIR ??= fileURLToPath(new URL('../build', import.meta.url));
+const { actions } = await import('../tests/league/random/actions/all.mjs');
 const { Coverage } = await import('../tests/league/random/findings.mjs');
-const { Run } = await import('../tests/league/random/runner.mjs');
+const { explain, playSeed } = await import('../tests/league/random/runner.mjs');
 
-let run;
-for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => run.stop().then(() => process.exit(2)));
+// The current seed ends first, so that its temporary folder is removed.
+let isInterrupted = false;
+for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => (isInterrupted = true));
 
 const coverage = new Coverage();
 let held = 0;
 for (let seed = firstSeed; seed < firstSeed + seeds; ++seed) {
-  run = new Run(seed, { steps, coverage });
-  const report = await run.play(values.logs);
-  console.log(report || `Seed ${seed} holds.`);
-  if (!report) ++held;
+  const outcome = await playSeed(seed, { steps, coverage, logFolder: values.logs });
+  if (isInterrupted) process.exit(2);
+  if (outcome.broken.length === 0) ++held;
+  if (outcome.broken.length === 0) console.log(`Seed ${seed} holds.`);
+  else console.log(values['no-shrink'] ? `Seed ${seed} is broken:\n${outcome.report}` : await explain(outcome));
 }
-if (values.counts) console.log(String(coverage));
-console.log(`${held} of ${seeds} seeds hold.`);
+const gaps = values.counts ? [...coverage.counts(), ...coverage.gaps(Object.keys(actions))] : coverage.refusals();
+console.log([...gaps, ...coverage.knownFailures(), `${held} of ${seeds} seeds hold.`].join('\n'));
 process.exitCode = held === seeds ? 0 : 1;

@@ -1,2 +1,5 @@
-# Random seasons on real servers, with invariants checked after each action.
-touchline_node_test(random_league_test random_league_test.mjs LABELS api cluster)
+# Random seasons in the simulator, with invariants checked after each action.
+foreach(part 1 2 3)
+  touchline_node_test(random_league_${part}_test random_league_${part}_test.mjs LABELS api cluster)
+endforeach()
+touchline_node_test(random_league_shrinker_test shrinker_test.mjs)

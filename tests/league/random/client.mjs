@@ -1,67 +1,115 @@
 // HTTP requests to the server under test, with a log of the commands.
-import { Agent, request } from 'node:http';
-import { pause } from '../../support/cluster/real_cluster.mjs';
 import { accountPath, password } from '../../support/league/privacy_league.mjs';
 
 export const secretary = 'admin';
 export const visitor = '';
 
-/** Only a fault makes a run wait this long. */
-export const timeoutMs = 60000;
-const tokenMs = 3600000;
+const dayMs = 86400000;
 
-/** @typedef {{ok: boolean, status: number, bytes: Buffer, text: string, json: any, line: string}} Reply */
+/** The longest that the server allows. */
+const tokenMs = 30 * dayMs;
 
-function exchange(url, options, body) {
-  return new Promise((resolve, reject) => {
-    const sent = request(url, { ...options, timeout: timeoutMs }, response => {
-      const chunks = [];
-      response.on('data', x => chunks.push(x)).on('error', reject);
-      response.on('end', () => resolve({ status: response.statusCode, bytes: Buffer.concat(chunks) }));
-    });
-    sent.on('timeout', () => sent.destroy(new Error(`${url} did not answer`)));
-    sent.on('error', reject).end(body);
-  });
+/** The answer to a request. It is decoded only if somebody needs that, and only once. */
+class Reply {
+  #text;
+  #json;
+
+  constructor(request, { status, headers, bytes }) {
+    Object.assign(this, { request, status, bytes, ok: status < 300, etag: headers.etag });
+  }
+
+  get text() {
+    return (this.#text ??= this.bytes.toString());
+  }
+
+  get json() {
+    return (this.#json ??= this.text.startsWith('{') ? JSON.parse(this.text) : undefined);
+  }
+
+  /** The request and its outcome, for logs and reports. */
+  get line() {
+    const { method, path, body, account } = this.request;
+    const shown = JSON.stringify(Buffer.isBuffer(body) ? body.toString('latin1', 0, 400) : body) ?? '';
+    const sender = account === secretary ? '' : ` as ${account || 'a visitor'}`;
+    return `${method} ${path} ${shown}${sender} -> ${this.status} ${this.ok ? '' : this.text.slice(0, 500)}`;
+  }
 }
 
 export class Client {
   /** Every request that is not a read, and comments. */
   log = [];
+  /** @type {Reply[]} The replies to those requests that have not been counted yet. */
+  commands = [];
   /** The responses with a 5xx status that have not been reported yet. */
   serverErrors = [];
   tokens = new Map();
-  #agent;
+  #tokenEndsMs = new Map();
+  /** The last answer to each read. An unchanged answer stays the same object, which makes comparing it free. */
+  #lastReplies = new Map();
+  #renewals = new Map();
   #polls = 0;
+  #server;
 
-  connect(base) {
-    this.close();
-    this.base = base;
-    this.#agent = new Agent({ keepAlive: true, maxSockets: 4, timeout: timeoutMs });
+  /** @param {import('./servers/servers.mjs').Servers} server */
+  constructor(server) {
+    this.#server = server;
   }
 
-  close() {
-    this.#agent?.destroy();
+  async #read(request, headers) {
+    const key = `${request.account} ${request.path}`;
+    const last = this.#lastReplies.get(key);
+    if (last?.etag) headers['if-none-match'] = last.etag;
+    const answer = await this.#server.request({ method: 'GET', path: request.path, headers });
+    if (answer.status === 304) return last;
+    const reply = new Reply(request, answer);
+    this.#lastReplies.set(key, reply);
+    return reply;
+  }
+
+  async #command(request, headers) {
+    const { method, path, body } = request;
+    const isFile = Buffer.isBuffer(body);
+    if (body) headers['content-type'] = isFile ? 'application/octet-stream' : 'application/json';
+    const sent = isFile || !body ? body : JSON.stringify(body);
+    const reply = new Reply(request, await this.#server.request({ method, path, headers, body: sent }));
+    this.commands.push(reply);
+    if (!/^\/v1\/accounts\/[^/]+\/(tokens|activation)$/.test(path)) this.log.push(reply.line);
+    return reply;
   }
 
   /**
    * @param {object | Buffer} [body] JSON, or the bytes of a file.
-   * @returns {Promise<Reply>}
+   * @returns {Promise<Reply>} The answer to a read can be shared with earlier callers, so it must not be changed.
    */
   async call(method, path, body, account = secretary) {
-    const isFile = Buffer.isBuffer(body);
-    const sent = isFile || !body ? body : JSON.stringify(body);
-    const headers = {};
-    if (sent) headers['content-type'] = isFile ? 'application/octet-stream' : 'application/json';
-    if (sent) headers['content-length'] = Buffer.byteLength(sent);
-    if (account !== visitor) headers.authorization = `Bearer ${this.tokens.get(account)}`;
-    const { status, bytes } = await exchange(this.base + path, { method, headers, agent: this.#agent }, sent);
-    const [ok, text] = [status < 300, bytes.toString()];
-    const shown = isFile ? JSON.stringify(body.toString('latin1', 0, 400)) : (sent ?? '');
-    const sender = account === secretary ? '' : ` as ${account || 'a visitor'}`;
-    const line = `${method} ${path} ${shown}${sender} -> ${status} ${ok ? '' : text.slice(0, 500)}`;
-    if (method !== 'GET' && !path.startsWith('/v1/accounts/')) this.log.push(line);
-    if (status >= 500) this.serverErrors.push(line);
-    return { ok, status, bytes, text, line, json: text.startsWith('{') ? JSON.parse(text) : undefined };
+    if (this.tokens.has(account) && this.#tokenEndsMs.get(account) < this.#server.now() + dayMs)
+      await this.#renew(account);
+    const request = { method, path, body, account };
+    const headers = account === visitor ? {} : { authorization: `Bearer ${this.tokens.get(account)}` };
+    const reply = await (method === 'GET' ? this.#read(request, headers) : this.#command(request, headers));
+    if (reply.status >= 500) this.serverErrors.push(reply.line);
+    return reply;
+  }
+
+  /** Like `call`, for a command that is meant to be refused. It is left out of the counts of accepted commands. */
+  async callInvalid(...request) {
+    const reply = await this.call(...request);
+    this.doNotCount(reply);
+    return reply;
+  }
+
+  doNotCount(reply) {
+    this.commands = this.commands.filter(x => x !== reply);
+  }
+
+  /** Requests that are sent together share one sign-in. */
+  #renew(account) {
+    if (!this.#renewals.has(account))
+      this.#renewals.set(
+        account,
+        this.signIn(account).finally(() => this.#renewals.delete(account))
+      );
+    return this.#renewals.get(account);
   }
 
   /** The JSON answer to a request without which the run cannot go on. */
@@ -85,18 +133,11 @@ export class Client {
   async signIn(account) {
     const body = { password, lifetime_ms: tokenMs };
     this.tokens.set(account, (await this.must('POST', accountPath(account, '/tokens'), body, visitor)).token);
+    this.#tokenEndsMs.set(account, this.#server.now() + tokenMs);
   }
 
   /** Reads a list below /v1/cluster. The server caches each query's answer for a moment, so the limit varies. */
   async inspect(name) {
     return this.must('GET', `/v1/cluster/${name}?limit=${10 + (++this.#polls % 990)}`);
-  }
-
-  /** Waits for all flows to finish, and returns those that did not. */
-  async settle(patienceMs = timeoutMs) {
-    for (const end = Date.now() + patienceMs; ; await pause(5)) {
-      const { flows } = await this.inspect('flows');
-      if (flows.length === 0 || Date.now() > end) return flows;
-    }
   }
 }

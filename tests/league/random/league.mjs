@@ -1,11 +1,9 @@
 // The league under test, as its secretary sees it: what the server shows now, and ways to change and check it.
-import { eventually, pause } from '../../support/cluster/real_cluster.mjs';
 import { Client, secretary } from './client.mjs';
 import { Faults, invariant, knownFailureOf } from './findings.mjs';
 import { differences, indexed, only, unless } from './model/values.mjs';
 import { Random } from './random.mjs';
 import { addedReads, readListeners } from './reads.mjs';
-import { nowMs, skip } from './servers/clock.mjs';
 
 export const leaguePath = '/v1/pyramids/vale';
 export const cup = 'vale.101';
@@ -13,13 +11,30 @@ export const cup = 'vale.101';
 const flowsFinish = invariant('flows finish');
 const isAccepted = invariant('a valid command is accepted');
 const isRefused = invariant('an invalid command is refused');
+const isUnderstood = invariant('the server understands every command');
 const refusalChangesNothing = invariant('a refusal changes nothing');
 
 /** Changes reach other entities a moment later, so a check gets these pauses before it counts as broken. */
 const retryPausesMs = [50, 500, 2500];
 
+/** Only a fault makes a flow take about this long. */
+const maxFlowMs = 30000;
+
+/** An answer that has not changed is the same object, and so must be whatever is derived from it. */
+function cached(derive) {
+  const results = new WeakMap();
+  return answer => results.get(answer) ?? results.set(answer, derive(answer)).get(answer);
+}
+
+const withoutRemovedMatches = cached(x => ({ ...x, fixtures: (x.fixtures ?? []).filter(y => y.state !== 'REMOVED') }));
+
+const withoutLedger = cached(answer => {
+  const team = { ...answer, squad: [...answer.squad].sort((a, b) => a.shirt_number - b.shirt_number) };
+  for (const field of ['balances', 'ledger', 'totals']) delete team[field];
+  return team;
+});
+
 export class League {
-  client = new Client();
   faults = new Faults();
   year = 2026;
   /** The keys of the divisions, from the top. */
@@ -44,12 +59,12 @@ export class League {
   records = {};
   step = 0;
   action = 'set-up';
-  #names = 0;
 
   /** @param {import('./findings.mjs').Coverage} coverage */
   constructor(seed, server, coverage) {
     this.random = new Random(seed);
     this.server = server;
+    this.client = new Client(server);
     this.coverage = coverage;
   }
 
@@ -58,7 +73,7 @@ export class League {
   }
 
   /** The server's time. */
-  nowMs = () => nowMs(this.server);
+  nowMs = () => this.server.now();
 
   get today() {
     return new Date(this.nowMs()).toISOString().slice(0, 10);
@@ -67,12 +82,13 @@ export class League {
   /** Lets time pass, and reads everything again. */
   async pass(ms) {
     this.client.log.push(`# ${ms / 3600000} hours pass`);
-    await skip(this.server, ms);
-    for (const account of this.client.tokens.keys()) await this.client.signIn(account);
+    await this.server.skip(ms);
     await this.read();
   }
 
-  eventually = (isTrue, what) => eventually(isTrue, what);
+  emails = () => this.server.emails;
+
+  eventually = (isTrue, what) => this.server.eventually(isTrue, what);
 
   get season() {
     return `${this.year}-${(this.year + 1) % 100}`;
@@ -108,25 +124,28 @@ export class League {
   /** A name that is not in use, and not similar to any other. */
   newName(word) {
     const letters = Array.from({ length: 5 }, () => 'bcdfgklmnprstvz'[this.random.below(15)]).join('');
-    return `${word} ${letters[0].toUpperCase()}${letters.slice(1)}${++this.#names}`;
+    return `${word} ${letters[0].toUpperCase()}${letters.slice(1)}${100 + this.random.below(900)}`;
   }
 
   async readCompetition(key) {
     const parts = ['fixtures', 'table', 'stats', 'desk'].map(x => this.client.get(this.path(key, `/${x}`)));
     const [list, table, stats, desk] = await Promise.all(parts);
-    const fixtures = (list.fixtures ?? []).filter(x => x.state !== 'REMOVED');
-    return { fixtures: { ...list, fixtures }, table, stats, desk };
+    return { fixtures: withoutRemovedMatches(list), table, stats, desk };
   }
 
   async #readTeams(key) {
     const keys = (await this.client.must('GET', `/v1/leagues/${key}/teams`)).teams.map(x => x.team).sort();
-    const teams = await Promise.all(keys.map(x => this.client.must('GET', `/v1/leagues/${key}/teams/${x}`)));
-    for (const { squad } of teams) squad.sort((a, b) => a.shirt_number - b.shirt_number);
-    return teams;
+    return Promise.all(keys.map(x => this.client.must('GET', `/v1/leagues/${key}/teams/${x}`)));
   }
 
+  /** Waits until the effects of all commands have arrived. */
   async settle() {
-    const flows = await this.client.settle(this.faults.has(flowsFinish) ? 0 : undefined);
+    await this.server.settle();
+    let { flows } = await this.client.inspect('flows');
+    for (let ms = 5; flows.length > 0 && ms < maxFlowMs && !this.faults.has(flowsFinish); ms *= 2) {
+      await this.server.pause(ms);
+      ({ flows } = await this.client.inspect('flows'));
+    }
     this.expect(flowsFinish, flows.map(JSON.stringify));
   }
 
@@ -141,7 +160,6 @@ export class League {
       Promise.all([...addedReads].map(async ([name, read]) => [name, await read(this)]))
     ]);
     this.ledgers = teams.flat().flatMap(({ team, balances }) => balances.map(x => ({ team, amount: x.minor_units })));
-    for (const team of teams.flat()) for (const field of ['balances', 'ledger', 'totals']) delete team[field];
     const before = this.now;
     this.now = {
       ...only(whole, ['clubs', 'grounds', 'calendar', 'clashes']),
@@ -151,7 +169,7 @@ export class League {
       settings: whole.league.settings,
       paths: whole.league.divisions.flatMap(x => (x.promotion ? [{ from: x.league, ...x.promotion }] : [])),
       lists: Object.fromEntries(this.divisions.map((key, i) => [key, teams[i].map(x => x.team)])),
-      teams: indexed(teams.flat(), 'team')
+      teams: indexed(teams.flat(), 'team', withoutLedger)
     };
     for (const listener of readListeners) await listener(this, before);
   }
@@ -175,7 +193,7 @@ export class League {
     let problems = await findProblems();
     for (const ms of retryPausesMs) {
       if (problems.every(x => knownFailureOf(name, x, this)) || this.faults.has(name)) break;
-      await pause(ms);
+      await this.server.pause(ms);
       await this.read();
       problems = await findProblems();
     }
@@ -192,6 +210,7 @@ export class League {
     const before = this.now;
     let reply = await this.client.call(method, path, body, account);
     if (reply.json?.phrase?.code === 'cup.confirm-consequences' && !Buffer.isBuffer(body)) {
+      this.client.doNotCount(reply);
       reply = await this.client.call(method, path, { ...body, confirm: true }, account);
     }
     await this.read();
@@ -209,7 +228,17 @@ export class League {
   /** Sends a command that the server must refuse. */
   async sendInvalid(...command) {
     const reply = await this.send(...command);
+    this.client.doNotCount(reply);
     this.expect(isRefused, unless(!reply.ok, reply.line));
     return reply;
+  }
+
+  /** Records which of the commands since the last call were accepted. */
+  countCommands(action) {
+    const replies = this.client.commands.splice(0);
+    for (const reply of replies) this.coverage.addCommand(action, reply);
+    // The gateway names a field if it cannot read a request. Unlike a rule's refusal, that is the tester's mistake.
+    const isMalformed = x => !x.ok && (x.status === 405 || (x.json?.field && !x.json.phrase));
+    this.expect(isUnderstood, replies.filter(isMalformed).map(x => x.line));
   }
 }

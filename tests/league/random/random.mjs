@@ -48,7 +48,7 @@ export class Random {
    * @param {number} seed
    * @param {number | string} [step]
    * @param {{picks?: string[], prefers?: (item: any) => boolean}} [options] `picks` repeats the picks of an earlier
-   *   run as closely as possible. Most other picks are among the items that it `prefers`, if there are any.
+   *   run as closely as possible. Other picks are among the items that it `prefers`, if there are any.
    */
   constructor(seed, step = 0, options = {}) {
     this.seed = seed;
@@ -78,7 +78,7 @@ export class Random {
     if (items.length === 0) throw new NothingToChoose();
     const { picks, prefers } = this.#options;
     const [labels, all] = [labelsOf(items), [...items.keys()]];
-    const preferred = prefers && this.#draw('focus', 10) < 8 ? all.filter(i => prefers(items[i])) : [];
+    const preferred = prefers ? all.filter(i => prefers(items[i])) : [];
     const candidates = preferred.length > 0 ? preferred : all;
     const wanted = picks?.[this.picks.length];
     const position =

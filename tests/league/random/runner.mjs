@@ -1,170 +1,207 @@
-// Plays one seed: two seasons of random actions, with all invariants checked after each.
+// Plays steps on a simulated server, with all invariants checked after each.
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { actions } from './actions/all.mjs';
 import { entriesSince, undoAtOnce } from './actions/history.mjs';
-import { actions as money } from './actions/money.mjs';
-import { invariant } from './findings.mjs';
+import { Coverage, invariant } from './findings.mjs';
 import { checkInvariants } from './invariants.mjs';
 import { League } from './league.mjs';
-import { NothingToChoose } from './random.mjs';
-import { SingleServer } from './servers/single_server.mjs';
-import { ThreeNodes } from './servers/three_nodes.mjs';
+import { Plan } from './plan.mjs';
+import { NothingToChoose, Random } from './random.mjs';
+import { Servers } from './servers/servers.mjs';
 import { setUp } from './set_up.mjs';
+import { asTest, shrink } from './shrinker.mjs';
 
 const runsToEnd = invariant('the run reaches its end');
 
-/** A step tries further actions while they find nothing to act on. */
-const maxChoices = 5;
 const layouts = ['ladder', 'joined', 'parallel'];
-const serverTasks = ['restart', 'compact', 'back up and restore', 'download and upload'];
+const simplest = { server: 'front', layout: 'ladder' };
 
-/** Where a seed is played. Any 15 seeds in a row have every combination. */
-export const settingOf = seed => ({ layout: layouts[seed % layouts.length], isCluster: seed % 5 === 0 });
+/** A node takes twice as long as the command `front`, and a cluster four times, so they get fewer seeds. */
+const servers = ['cluster', 'node', 'node', ...Array(14).fill('front')];
 
-const namesOf = fits => Object.keys(actions).filter(x => fits(actions[x]));
-const weighted = names => names.flatMap(x => Array(actions[x].weight).fill(x));
+/** Where a seed is played. Any 51 seeds in a row have every combination. */
+export const settingOf = seed => ({
+  seed,
+  layout: layouts[seed % layouts.length],
+  server: servers[seed % servers.length]
+});
+
+/** Ends a run after the first step that breaks an invariant. */
+class Broken extends Error {}
+
+/**
+ * @typedef {import('./shrinker.mjs').Case} Case
+ * @typedef {import('./shrinker.mjs').Step} Step
+ * @typedef {import('./shrinker.mjs').Outcome & {report: string, trace: string}} Outcome
+ *
+ * @typedef {object} Options
+ * @property {Coverage} [coverage]
+ * @property {string} [logFolder] Gets all commands as SEED.log, and the servers' log as SEED-server.log. A broken step
+ *   adds the reads around it as SEED-reads.json.
+ */
 
 export class Run {
-  /** How many more extra turns each action gets until it is first accepted. */
-  #extraTurns = new Map(Object.keys(actions).map(x => [x, 3]));
-  /** The files that show the first broken step, by the ending of their names. */
-  #evidence;
+  /** @type {Step[]} The steps that have done something. */
+  steps = [];
+  /** Where each of them starts in the client's log. */
+  #logStarts = [];
+  #readsBefore;
+  /** The newest entries of the history, and the reads that go with them. */
+  #history;
 
-  /** @param {{steps: number, coverage: import('./findings.mjs').Coverage}} options `steps` is for each season. */
-  constructor(seed, { steps, coverage }) {
-    Object.assign(this, { seed, steps, ...settingOf(seed) });
-    this.server = this.isCluster ? new ThreeNodes() : new SingleServer();
-    this.league = new League(seed, this.server, coverage);
-    this.tasks = this.league.random.shuffled(serverTasks);
+  constructor({ seed, layout, server }, coverage) {
+    this.setting = { seed, layout, server };
+    this.league = new League(seed, new Servers(server, seed), coverage);
   }
 
   /**
-   * Runs one action and checks the invariants. Now and then it undoes the action, and checks again.
+   * Runs one action and checks the invariants. If the step says so, it then undoes the action, and checks again.
+   * @param {Step} step
+   * @param {(item: any) => boolean} [prefers] The items that the action should pick if it can.
    * @returns {Promise<boolean | undefined>} Whether it was accepted, or nothing if it found nothing to act on.
    */
-  async step(name) {
+  async step({ number, action, picks, undo }, prefers) {
     const { league } = this;
-    const { run, isCompound, undoLeaves } = actions[name];
-    league.client.log.push(`# Step ${++league.step}: ${(league.action = name)}`);
-    const [before, history] = [league.now, await league.history(10)];
-    let isAccepted;
+    const { log } = league.client;
+    if (!(action in actions)) throw new Error(`there is no action "${action}"`);
+    const random = new Random(this.setting.seed, number, { picks, prefers });
+    Object.assign(league, { step: number, action, random });
+    const step = { number, action, picks: random.picks };
+    const start = log.push(`# Step ${number}: ${action}`);
+    this.steps.push(step);
+    this.#logStarts.push(start);
+    this.#readsBefore = league.now;
+
+    const isAccepted = await this.#runAction(undo);
+    if (isAccepted === undefined && log.length === start && league.faults.size === 0) {
+      for (const list of [log, this.steps, this.#logStarts]) list.pop();
+      return undefined;
+    }
+    await this.#check(action);
+    if (undo && league.faults.size === 0) await this.#undo(step);
+    if (league.faults.size > 0) throw new Broken();
+    return isAccepted;
+  }
+
+  async #runAction(undo) {
+    const { league } = this;
+    // Steps that find nothing to act on leave the reads as they are, and so share one read of the history.
+    if (undo && this.#history?.now !== league.now)
+      this.#history = { now: league.now, entries: await league.history(10) };
     try {
-      isAccepted = await run(league);
+      const isAccepted = await actions[league.action].run(league);
+      league.coverage.addAction(league.action, isAccepted);
+      return isAccepted;
     } catch (error) {
       if (error instanceof NothingToChoose) return undefined;
       throw error;
     }
-    this.#extraTurns.set(name, isAccepted ? 0 : this.#extraTurns.get(name) - 1);
-    if (isAccepted) league.coverage.addAction(name);
-    await checkInvariants(league);
-    const entries = isCompound || !league.random.chance(0.3) ? [] : await entriesSince(league, history);
-    if (entries.length === 1) {
-      league.action = `undo of: ${name}`;
-      await undoAtOnce(league, entries[0], before, undoLeaves);
-      await checkInvariants(league);
-    }
-    if (league.faults.size > 0) this.#evidence ??= await this.#collectEvidence(before);
-    return isAccepted;
   }
 
-  async #collectEvidence(before) {
-    const { client, now } = this.league;
-    const download = await client.call('GET', '/v1/leagues/vale.1/data');
-    return { '-reads.json': JSON.stringify({ before, after: now }), '-league': download.bytes };
+  async #check(name) {
+    await checkInvariants(this.league);
+    this.league.countCommands(name);
   }
 
-  /** Every second step tries an action that has not been accepted yet, so that rare ones get their turn. */
-  async randomSteps(count, fits) {
-    const { random, treasurer } = this.league;
-    const names = namesOf(x => x.weight > 0 && fits(x));
-    for (let i = 1; i <= count; ++i) {
-      const rare = i % 2 === 0 ? random.shuffled(names.filter(x => this.#extraTurns.get(x) > 0)) : [];
-      const choices = [...rare, ...random.sample(weighted(names), maxChoices)];
-      for (const name of choices) if ((await this.step(name)) !== undefined) break;
-      if (treasurer.chance(0.3)) await this.step(treasurer.pick(Object.keys(money)));
-    }
+  async #undo(step) {
+    const { league } = this;
+    const entries = await entriesSince(league, this.#history.entries);
+    if (entries.length !== 1) return;
+    step.undo = true;
+    league.action = `undo of: ${step.action}`;
+    await undoAtOnce(league, entries[0], this.#readsBefore, actions[step.action].undoLeaves);
+    await this.#check('undo at once');
   }
 
-  /** Tries each action that has not been accepted yet. */
-  async remainingSteps() {
-    for (const name of this.league.random.shuffled(namesOf(x => x.weight > 0)))
-      if (this.#extraTurns.get(name) > 0) await this.step(name);
-  }
-
-  /** An operator's task, or some steps with one node down. */
-  async interrupt() {
-    if (!this.isCluster) return this.step(this.tasks.pop());
-    await this.step('kill a node');
-    await this.randomSteps(5, x => x.afterSeason);
-    await this.step('restart the killed node');
-  }
-
-  async playSeason() {
-    const { random } = this.league;
-    await this.step('charge teams');
-    if (!this.league.now.cup.stages) await this.step('create the cup');
-    if (random.chance(0.5) && (await this.step('draw a round'))) await this.step('cancel a draw');
-    await this.randomSteps(random.below(8), x => x.beforeSeason);
-    const early = random.below(this.steps);
-    await this.randomSteps(early, () => true);
-    await this.interrupt();
-    await this.randomSteps(this.steps - early, () => true);
-    if (!this.isCluster) await this.remainingSteps();
-    while (random.chance(0.45)) {
-      await this.step("play each team's first match");
-      await this.step('end a division early');
-    }
-    await this.step('play all remaining matches');
-    await this.randomSteps(4, x => x.afterSeason);
-    await this.step('play all remaining matches');
-  }
-
-  /** In most runs the secretary then notices a wrong result, undoes the start of the season, and starts it again. */
-  async startNextSeason() {
-    const { random } = this.league;
-    if (!(await this.step('start the next season'))) return false;
-    if (random.chance(0.3)) return true;
-    if (random.chance(0.5)) await this.step('create the cup');
-    await this.randomSteps(random.below(3), x => x.beforeSeason);
-    if (!(await this.step('undo the start of the season'))) return true;
-    await this.step('correct a result');
-    await this.step('play all remaining matches');
-    return this.step('start the next season');
-  }
-
-  async playSeasons() {
-    await this.server.start();
-    this.league.client.connect(this.server.base);
-    await setUp(this.league, this.layout);
-    if (this.layout === 'joined') await this.step('join a league');
-    await this.playSeason();
-    if (await this.startNextSeason()) await this.playSeason();
-    await (this.isCluster ? this.step('compact') : this.interrupt());
+  async #setUp() {
+    const { league, setting } = this;
+    await league.server.start();
+    await setUp(league, setting.layout);
+    league.countCommands('set up');
+    if (setting.layout !== 'joined') return;
+    // Joining is part of the layout, so the shrinker must not remove it.
+    await this.step({ number: 0, action: 'join a league' });
+    this.steps = [];
+    this.#logStarts = [];
   }
 
   /**
-   * @param {string} [logFolder] Gets all commands as SEED.log, and the server's log as SEED-server.log. The first
-   *   broken step adds the reads around it as SEED-reads.json, and the league's file after it as SEED-league.
-   * @returns {Promise<string>} The broken invariants, or an empty text if the seed holds.
+   * @param {() => Promise<void>} playSteps
+   * @param {string} [logFolder]
+   * @returns {Promise<Outcome>}
    */
-  async play(logFolder) {
-    const { league, seed } = this;
+  async play(playSteps, logFolder) {
+    const { league } = this;
+    let crash = '';
     try {
-      await this.playSeasons();
+      await this.#setUp();
+      await playSteps();
       league.expect(runsToEnd, []);
     } catch (error) {
-      league.expect(runsToEnd, [error.stack, `The last command was: ${league.client.log.at(-1)}`]);
+      if (!(error instanceof Broken)) {
+        league.expect(runsToEnd, [error.stack, ...league.client.serverErrors]);
+        crash = `: ${error.message.replaceAll(/\d+/g, 'N').slice(0, 60)}`;
+      }
     }
-    const logs = { '.log': `${league.client.log.join('\n')}\n`, '-server.log': this.server.log(), ...this.#evidence };
-    await this.stop();
-    if (logFolder)
-      for (const [end, text] of Object.entries(logs)) writeFileSync(path.join(logFolder, seed + end), text);
-    return league.faults.size > 0 ? league.faults.report(seed, this.steps) : '';
+    if (logFolder) this.#saveLogs(logFolder);
+    const trace = await league.server.stop();
+    const { log } = league.client;
+    const ends = [...this.#logStarts.slice(1).map(x => x - 1), log.length];
+    return {
+      played: { ...this.setting, steps: this.steps },
+      requests: this.#logStarts.map((start, i) => log.slice(start, ends[i])),
+      // An exception must not shrink to another one.
+      broken: [...league.faults.keys()].map(x => (x === runsToEnd ? x + crash : x)),
+      report: String(league.faults),
+      trace
+    };
   }
 
-  stop() {
-    this.league.client.close();
-    return this.server.stop();
+  #saveLogs(folder) {
+    const { client, server, now, faults } = this.league;
+    const logs = { '.log': `${client.log.join('\n')}\n`, '-server.log': server.log() };
+    if (faults.size > 0) logs['-reads.json'] = JSON.stringify({ before: this.#readsBefore, after: now });
+    for (const [end, text] of Object.entries(logs)) writeFileSync(path.join(folder, this.setting.seed + end), text);
   }
+}
+
+/**
+ * Plays the given steps.
+ * @param {Case} wanted
+ * @param {Options} [options]
+ */
+export function playCase(wanted, { coverage = new Coverage(), logFolder } = {}) {
+  const run = new Run(wanted, coverage);
+  const playSteps = async () => {
+    for (const step of wanted.steps) await run.step(step);
+  };
+  return run.play(playSteps, logFolder);
+}
+
+/**
+ * Plays the steps that a seed chooses.
+ * @param {number} seed
+ * @param {Options & {steps: number}} options
+ */
+export function playSeed(seed, { steps, coverage = new Coverage(), logFolder }) {
+  const run = new Run(settingOf(seed), coverage);
+  return run.play(() => new Plan(run).play(steps), logFolder);
+}
+
+/**
+ * Shrinks a broken seed, and describes it.
+ * @param {Outcome} failure
+ */
+export async function explain(failure) {
+  const { seed, steps } = failure.played;
+  const shrunk = await shrink(failure, playCase, { simplest });
+  return [
+    `Seed ${seed} is broken:`,
+    failure.report,
+    `After ${shrunk.replays} replays, ${shrunk.played.steps.length} of its ${steps.length} steps remain:`,
+    shrunk.report,
+    'To keep the case, paste it into tests/league/random/shrunk_cases_test.mjs:',
+    asTest(shrunk)
+  ].join('\n');
 }

@@ -1,48 +1,55 @@
-// What an operator does to the server. None of it may change what the league shows.
+// What an operator does to the servers, and what goes wrong with them. None of it may change what the league shows.
 import { secretary } from '../client.mjs';
 import { invariant } from '../findings.mjs';
 import { differences, unless } from '../model/values.mjs';
-import { nodeIds } from '../servers/three_nodes.mjs';
+import { NothingToChoose } from '../random.mjs';
 import { createSecretary } from '../set_up.mjs';
 
 const succeeds = invariant("an operator's task succeeds");
 const keepsReads = invariant("an operator's task changes no read");
 const keepsHistory = invariant("an operator's task keeps the history");
 
-/** `task` returns its problems. */
-const harmless = task => async league => {
-  const [before, history] = [league.now, await league.history(200)];
-  league.expect(succeeds, await task(league));
-  await league.read();
-  await league.checkUnchanged(keepsReads, before);
-  await league.check(keepsHistory, async () => differences(history, await league.history(200)));
-  return true;
-};
+/** Longer outages would change the reads, because deadlines pass. */
+const outagesMs = [2000, 70000, 360000];
 
-async function startAgain({ server, client }) {
-  await server.start();
-  client.connect(server.base);
+const isHealthy = server => !server.fault;
+
+/** A cluster survives one fault at a time. */
+const canTakeFault = server => server.isCluster && !server.fault;
+
+/** `task` returns its problems, if it can have any. */
+function operation(isPossible, task) {
+  async function run(league) {
+    if (!isPossible(league.server)) throw new NothingToChoose();
+    const [before, history] = [league.now, await league.history(200)];
+    league.expect(succeeds, (await task(league)) ?? []);
+    await league.read();
+    await league.checkUnchanged(keepsReads, before);
+    await league.check(keepsHistory, async () => differences(history, await league.history(200)));
+    return true;
+  }
+  return { weight: 0, isCompound: true, isOperation: true, run };
 }
 
-async function restart(league) {
-  await league.server.shutDown();
-  await startAgain(league);
-  return [];
+async function restart({ server }, signal, downMs = 0) {
+  await server.shutDown(signal);
+  if (downMs > 0) await server.skip(downMs);
+  await server.start();
 }
 
 async function compact(league) {
   const { problems } = await league.server.run('compact');
-  return league.server.isCluster ? problems : [...problems, ...(await restart(league))];
+  await restart(league, 'SIGTERM');
+  return problems;
 }
 
-async function backUpAndRestore(league) {
-  const { server, client } = league;
+async function backUpAndRestore({ server, client }) {
   const folder = server.newFolder();
   const backup = await server.run('backup', folder);
-  await server.shutDown();
+  await server.shutDown('SIGTERM');
   server.replaceData();
   const restore = await server.run('restore', folder);
-  await startAgain(league);
+  await server.start();
   client.tokens.clear();
   await client.signIn(secretary);
   return [...backup.problems, ...restore.problems];
@@ -51,33 +58,30 @@ async function backUpAndRestore(league) {
 async function downloadAndUpload(league) {
   const { server, client } = league;
   const { bytes } = await client.call('GET', `/v1/leagues/${league.divisions[0]}/data`);
-  await server.shutDown();
+  await server.shutDown('SIGTERM');
   server.replaceData();
-  await startAgain(league);
+  await server.start();
   await createSecretary(league);
   const reply = await client.call('POST', '/v1/league-data', bytes);
   return unless(reply.ok, reply.text);
 }
 
-async function killNode({ server, client, random }) {
-  await server.kill(random.pick(nodeIds));
-  client.connect(server.base);
-  return [];
-}
-
-async function reviveNode({ server, client }) {
-  await server.revive();
-  client.connect(server.base);
-  return [];
-}
-
-const operation = task => ({ weight: 0, isCompound: true, run: harmless(task) });
+const anyNode = ({ server, random }) => random.pick(server.nodeIds);
+const anyLink = ({ server, random }) => random.sample(server.nodeIds, 2);
 
 export const actions = {
-  restart: operation(restart),
-  compact: operation(compact),
-  'back up and restore': operation(backUpAndRestore),
-  'download and upload': operation(downloadAndUpload),
-  'kill a node': operation(killNode),
-  'restart the killed node': operation(reviveNode)
+  restart: operation(isHealthy, league => restart(league, 'SIGTERM')),
+  crash: operation(isHealthy, league => restart(league, 'SIGKILL')),
+  'have an outage': operation(isHealthy, league => restart(league, 'SIGKILL', league.random.pick(outagesMs))),
+  compact: operation(isHealthy, compact),
+  'back up and restore': operation(isHealthy, backUpAndRestore),
+  'download and upload': operation(isHealthy, downloadAndUpload),
+  'kill a node': operation(canTakeFault, league => league.server.kill(anyNode(league))),
+  'cut off a node': operation(canTakeFault, league => league.server.cutOff(anyNode(league))),
+  'break a link': operation(canTakeFault, league => league.server.breakLink(...anyLink(league))),
+  'slow down a link': operation(canTakeFault, league => league.server.slowDownLink(...anyLink(league))),
+  'repair the cluster': operation(
+    server => server.fault,
+    league => league.server.repair()
+  )
 };

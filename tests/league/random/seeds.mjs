@@ -1,0 +1,32 @@
+// The fixed seeds of the suite, in parts that can run at the same time. tools/random-leagues.mjs plays others.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { actions } from './actions/all.mjs';
+import { Coverage } from './findings.mjs';
+import { explain, playSeed, settingOf } from './runner.mjs';
+
+const seedsInPart = 34;
+const steps = 100;
+
+/** Each part must use every action and invariant. */
+export function testPart(part) {
+  const coverage = new Coverage();
+  let hasShrunk = false;
+
+  for (let seed = (part - 1) * seedsInPart + 1; seed <= part * seedsInPart; ++seed) {
+    const { layout, server } = settingOf(seed);
+    test(`seed ${seed} keeps every invariant (${layout}, ${server})`, async () => {
+      const outcome = await playSeed(seed, { steps, coverage });
+      if (outcome.broken.length === 0) return;
+      // One fault can break many seeds, and shrinking them all would exceed the test's time limit.
+      if (hasShrunk) assert.fail(outcome.report);
+      hasShrunk = true;
+      assert.fail(await explain(outcome));
+    });
+  }
+
+  test('every action and command was accepted, and every invariant was checked', t => {
+    for (const line of coverage.knownFailures()) t.diagnostic(line);
+    assert.deepEqual(coverage.gaps(Object.keys(actions)), []);
+  });
+}
