@@ -39,7 +39,7 @@ void add_simulator_command(CLI::App& app, std::function<int()>& chosen) {
                  "Time of day at the start, in milliseconds since 1970")
     ->check(CLI::Range(int64_t{0}, int64_t{5'000'000'000'000}));
   command->add_flag("--quick-passwords", options->has_quick_passwords,
-                    "Hash passwords with the least work. Passwords from outside then do not fit");
+                    "Hash new passwords with the least work. They then fit only in a simulation");
   command->callback([options, &chosen] { chosen = [options] { return run_simulator(*options); }; });
 }
 

@@ -37,6 +37,15 @@ constinit int own_process_id = 1;
 constinit int64_t synced_ns = 0;
 constinit bool are_passwords_quick = false;
 
+/// With quick passwords, a salt that is drawn here ends with a hash of its first half. Other salts
+/// do not, so passwords from outside still fit.
+uint64_t quick_salt_end(const void* salt) {
+  static_assert(crypto_pwhash_argon2id_SALTBYTES == 2 * sizeof(uint64_t));
+  uint64_t first_half = 0;
+  std::memcpy(&first_half, salt, sizeof first_half);
+  return simulated::dice{first_half}.next();
+}
+
 void deny_system_calls() {
   std::vector<sock_filter> filter{{BPF_LD | BPF_W | BPF_ABS, 0, 0, offsetof(seccomp_data, nr)}};
   for (const auto call : {SYS_socket, SYS_connect, SYS_execve}) {
@@ -72,6 +81,10 @@ void fill_randomly(void* buffer, size_t size) {
   for (size_t done = 0; done < size; done += sizeof(uint64_t)) {
     const auto drawn = entropy_dice.next();
     std::memcpy(static_cast<char*>(buffer) + done, &drawn, std::min(sizeof drawn, size - done));
+  }
+  if (are_passwords_quick && size == crypto_pwhash_argon2id_SALTBYTES) {
+    const auto end = quick_salt_end(buffer);
+    std::memcpy(static_cast<char*>(buffer) + sizeof end, &end, sizeof end);
   }
 }
 
@@ -143,7 +156,8 @@ TOUCHLINE_REPLACE(int, RAND_bytes, void* buffer, int size) {
 TOUCHLINE_REPLACE(int, crypto_pwhash_argon2id, unsigned char* out, unsigned long long out_size,
                   const char* password, unsigned long long password_size, const unsigned char* salt,
                   unsigned long long operations, size_t memory, int algorithm) {
-  if (are_passwords_quick) {
+  const auto end = quick_salt_end(salt);
+  if (are_passwords_quick && std::memcmp(salt + sizeof end, &end, sizeof end) == 0) {
     operations = crypto_pwhash_argon2id_OPSLIMIT_MIN;
     memory = crypto_pwhash_argon2id_MEMLIMIT_MIN;
   }
@@ -181,13 +195,14 @@ TOUCHLINE_REPLACE(int, getrusage, int /*whose*/, rusage* out) {
 }
 
 /// The kernel's figures about the process differ from run to run.
-TOUCHLINE_REPLACE(FILE*, fopen64, const char* path, const char* mode) {
+TOUCHLINE_REPLACE(FILE*, fopen, const char* path, const char* mode) {
   const auto is_hidden = std::string_view{path}.starts_with("/proc/self/stat");
-  return TOUCHLINE_REAL(fopen64)(is_hidden ? "/dev/null" : path, mode);
+  return TOUCHLINE_REAL(fopen)(is_hidden ? "/dev/null" : path, mode);
 }
 
-TOUCHLINE_REPLACE(FILE*, fopen, const char* path, const char* mode) {
-  return simulated_fopen64(path, mode);
+/// Not the other way round, because the release archive's own `fopen64` calls `fopen`.
+TOUCHLINE_REPLACE(FILE*, fopen64, const char* path, const char* mode) {
+  return simulated_fopen(path, mode);
 }
 
 // -- the disk -------------------------------------------------------------------------------------

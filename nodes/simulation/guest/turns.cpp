@@ -19,6 +19,15 @@ int64_t rounded_up_us(int64_t ns) {
   return ns == never ? never : (ns + ns_per_us - 1) / ns_per_us;
 }
 
+/// Like a kernel's timers, all but the shortest end together at a tick. That saves turns.
+int64_t with_slack(int64_t wake_us) {
+  constexpr int64_t tick_us = 10'000;
+  constexpr int64_t exact_us = 1'000;
+  if (wake_us == never || wake_us - rounded_up_us(now_ns()) <= exact_us)
+    return wake_us;
+  return (wake_us + tick_us - 1) / tick_us * tick_us;
+}
+
 void await_resume() {
   for (;;) {
     const auto [head, bytes] = receive();
@@ -38,7 +47,7 @@ void await_resume() {
 void pass_time(int64_t deadline_ns) {
   if (fire_alarms())
     return;
-  const auto wake_us = rounded_up_us(std::min(deadline_ns, next_alarm_ns()));
+  const auto wake_us = with_slack(rounded_up_us(std::min(deadline_ns, next_alarm_ns())));
   if (wake_us < horizon_us && !has_posted()) {
     advance_to(wake_us * ns_per_us);
   } else {

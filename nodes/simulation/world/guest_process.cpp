@@ -1,5 +1,7 @@
 #include "nodes/simulation/world/guest_process.hpp"
 
+#include "nodes/simulation/world/program_words.hpp"
+
 #include <fcntl.h>
 #include <spawn.h>
 #include <sys/personality.h>
@@ -53,11 +55,13 @@ std::vector<char*> pointers_to(std::vector<std::string>& words) {
 /// The process gets `files` as its descriptors 0, 1 and so on.
 pid_t spawn_guest(const process_options& options, const std::filesystem::path& folder,
                   const std::array<int, library_descriptor + 1>& files) {
+  auto words = program_words(options.program);
+  words.insert(words.end(), options.arguments.begin(), options.arguments.end());
   posix_spawn_file_actions_t actions;
   posix_spawn_file_actions_init(&actions);
   for (size_t i = 0; i < files.size(); ++i)
     posix_spawn_file_actions_adddup2(&actions, files[i], static_cast<int>(i));
-  posix_spawn_file_actions_addchdir_np(&actions, folder.c_str());
+  posix_spawn_file_actions_addchdir_np(&actions, (folder / options.folder).c_str());
   // In its own session it has no terminal, and Ctrl-C does not reach it.
   posix_spawnattr_t attributes;
   posix_spawnattr_init(&attributes);
@@ -68,8 +72,6 @@ pid_t spawn_guest(const process_options& options, const std::filesystem::path& f
   posix_spawnattr_setsigdefault(&attributes, &signals);
   posix_spawnattr_setflags(&attributes,
                            POSIX_SPAWN_SETSID | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
-  auto words = options.arguments;
-  words.insert(words.begin(), std::filesystem::absolute(options.program).string());
   auto variables = environment_of(options);
   // Addresses can decide the order of a hash table. Some containers refuse this.
   const auto persona = ::personality(ADDR_NO_RANDOMIZE);

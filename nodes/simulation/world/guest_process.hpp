@@ -26,6 +26,10 @@ struct process_options {
   std::map<std::string, std::string> environment = {};
   /// All of its standard input.
   std::string input = {};
+  /// Its working directory, if that is not the world's.
+  std::filesystem::path folder = {};
+  /// For `shift_clock`, if it does not have the clock of its host.
+  std::optional<uint32_t> clock = {};
 };
 
 /// What a process has written to its standard output and its standard error.

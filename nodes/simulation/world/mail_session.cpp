@@ -6,11 +6,11 @@ namespace touchline::simulated {
 
 namespace {
 
-constexpr std::string_view smtp_ok = "250 OK\r\n";
+constexpr const char* smtp_ok = "250 OK\r\n";
 
-std::string envelope_header(std::string_view name, std::string_view command) {
-  const auto address = command.substr(command.find('<') + 1);
-  return std::string{name}.append(": ").append(address.substr(0, address.find('>'))).append("\r\n");
+std::string envelope_address(std::string_view command) {
+  const auto rest = command.substr(command.find('<') + 1);
+  return std::string{rest.substr(0, rest.find('>'))};
 }
 
 } // namespace
@@ -35,11 +35,20 @@ mail_session::outcome mail_session::take(std::string_view bytes) {
   return out;
 }
 
-std::string_view mail_session::answer(std::string_view line) {
+std::string mail_session::answer_recipient(const std::string& address) {
+  for (const auto& x : server_.refusals)
+    if (address.starts_with(x.prefix)
+        && (!x.is_once || server_.refused_once.insert(address).second))
+      return x.reply + "\r\n";
+  email_ += "Delivered-To: " + address + "\r\n";
+  return smtp_ok;
+}
+
+std::string mail_session::answer(std::string_view line) {
   if (line.starts_with("MAIL FROM:"))
-    email_ = envelope_header("Return-Path", line);
+    email_ = "Return-Path: " + envelope_address(line) + "\r\n";
   else if (line.starts_with("RCPT TO:"))
-    email_ += envelope_header("Delivered-To", line);
+    return answer_recipient(envelope_address(line));
   else if (line.starts_with("EHLO"))
     return "250-simulator\r\n250-8BITMIME\r\n250 SMTPUTF8\r\n";
   else if (line == "QUIT")

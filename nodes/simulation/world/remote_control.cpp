@@ -19,6 +19,13 @@ constexpr int64_t gather_us = 200;
 
 constexpr size_t max_request_bytes = size_t{1} << 30U;
 
+std::vector<mail_refusal> refusals_in(const nlohmann::json& request) {
+  std::vector<mail_refusal> out;
+  for (const auto& x : request.value("refusals", nlohmann::json::array()))
+    out.push_back({x.at("prefix"), x.at("reply"), x.value("once", false)});
+  return out;
+}
+
 class remote_control {
 public:
   explicit remote_control(world& simulation) : world_{simulation} {}
@@ -38,6 +45,8 @@ public:
       world_.close(number("id"));
     else if (verb == "serve")
       world_.serve(request.at("host"), port());
+    else if (verb == "serve_mail")
+      world_.serve_mail(request.at("host"), port(), refusals_in(request));
     else if (verb == "spawn")
       spawn(request, std::move(bytes));
     else if (verb == "signal")
@@ -72,6 +81,8 @@ private:
     options.host = request.value("host", options.host);
     options.environment = request.value("environment", options.environment);
     options.input = std::move(input);
+    options.folder = request.value("folder", "");
+    options.clock = request.value("clock", options.host);
     running_.insert(world_.spawn(options));
   }
 

@@ -12,6 +12,9 @@ namespace {
 constexpr int64_t min_latency_us = 50;
 constexpr int64_t max_latency_us = 300;
 
+/// Like a network card, a host takes packets in batches. That saves turns.
+constexpr int64_t interrupt_interval_us = 250;
+
 /// A slow link delivers a large write in parts of this size.
 constexpr size_t segment_bytes = size_t{16} * 1'024;
 
@@ -122,6 +125,8 @@ void tcp_network::transmit(packet x, int64_t at_us) {
   const auto is_fixed = from == driver || to == driver;
   at_us += way.state.delay_us
            + (is_fixed ? min_latency_us : chance_.between(min_latency_us, max_latency_us));
+  if (!is_fixed)
+    at_us += (interrupt_interval_us - (at_us % interrupt_interval_us)) % interrupt_interval_us;
   auto& arrival_us = x.over->last_arrival_us[x.sender];
   arrival_us = std::max(arrival_us, at_us);
   time_.after(arrival_us - time_.now_us(), [this, sent = std::move(x)] { arrive(sent); });

@@ -45,7 +45,7 @@ world::world(world_options options)
       }},
     library_{memory_file(guest_library())},
     earlier_processors_{stay_on_this_processor()} {
-  serve(mail_host, mail_port);
+  serve_mail(mail_host, mail_port);
 }
 
 world::~world() {
@@ -140,7 +140,7 @@ uint32_t world::spawn(const process_options& options) {
   const auto number = ++last_process_;
   guest->post({frame_kind::start, 0, first_process_id + number,
                static_cast<int64_t>(chance_.next()), options_.has_quick_passwords ? 1 : 0});
-  running_[number] = {std::move(guest), options.host, now_us(), now_us()};
+  running_[number] = {std::move(guest), options.clock.value_or(options.host), now_us(), now_us()};
   network_.add_process(number, options.host);
   return number;
 }
@@ -168,7 +168,7 @@ process_output world::take_output(uint32_t process) {
 
 void world::resume(uint32_t number, int64_t horizon_us) {
   auto& x = running_.at(number);
-  const auto offset_us = (options_.start_ms + clock_errors_ms_[x.host]) * us_per_ms;
+  const auto offset_us = (options_.start_ms + clock_errors_ms_[x.clock]) * us_per_ms;
   x.guest->post({frame_kind::resume, 0, now_us(), horizon_us, offset_us});
   x.guest->flush();
   // Its time is known only at the end of the turn.
@@ -215,11 +215,25 @@ uint32_t world::connect(const std::string& host, uint16_t port) {
 }
 
 void world::send(uint32_t socket, std::string_view bytes) {
+  unread_bytes_[socket] += std::ssize(bytes);
   network_.send(driver, {frame_kind::data, socket}, bytes, now_us());
 }
 
 void world::close(uint32_t socket) {
+  unread_bytes_.erase(socket);
   network_.send(driver, {frame_kind::close, socket}, {}, now_us());
+}
+
+int64_t world::unread_bytes(uint32_t socket) const {
+  const auto at = unread_bytes_.find(socket);
+  return at == unread_bytes_.end() ? 0 : at->second;
+}
+
+void world::serve_mail(const std::string& host, uint16_t port, std::vector<mail_refusal> refusals) {
+  serve(host, port);
+  auto& server = mail_servers_[host + ':' + std::to_string(port)];
+  server.port = port;
+  server.refusals = std::move(refusals);
 }
 
 void world::set_link(uint32_t from, uint32_t to, const link_state& state) {
@@ -235,6 +249,8 @@ void world::deliver(uint32_t process, const frame& head, std::string_view bytes)
     return;
   if (head.kind == frame_kind::data)
     events_.push_back({world_event::kind::data, head.socket, std::string{bytes}});
+  else if (head.kind == frame_kind::consumed)
+    unread_bytes_[head.socket] -= head.first;
   else if (head.kind == frame_kind::accept)
     events_.push_back({world_event::kind::accepted, head.socket, std::string{bytes}});
   else if (head.kind == frame_kind::shutdown || head.kind == frame_kind::close)
@@ -243,8 +259,8 @@ void world::deliver(uint32_t process, const frame& head, std::string_view bytes)
 
 /// False if the frame is not for the mail server.
 bool world::deliver_mail(const frame& head, std::string_view bytes) {
-  if (head.kind == frame_kind::accept && bytes == mail_host + (':' + std::to_string(mail_port))) {
-    mail_sessions_[head.socket] = {};
+  if (head.kind == frame_kind::accept && mail_servers_.contains(bytes)) {
+    mail_sessions_.emplace(head.socket, mail_servers_.find(bytes)->second);
     send(head.socket, mail_session::greeting);
     return true;
   }
@@ -255,7 +271,7 @@ bool world::deliver_mail(const frame& head, std::string_view bytes) {
     auto [reply, emails] = at->second.take(bytes);
     send(head.socket, reply);
     for (auto& email : emails)
-      events_.push_back({world_event::kind::email, 0, std::move(email)});
+      events_.push_back({world_event::kind::email, at->second.port(), std::move(email)});
   } else if (head.kind != frame_kind::consumed) {
     close(head.socket);
     mail_sessions_.erase(at);

@@ -30,7 +30,7 @@ struct world_options {
   int64_t start_ms = 1'700'000'000'000;
   /// The working directory of all processes. Their files are real.
   std::filesystem::path folder = ".";
-  /// Argon2 does the least work that it can. Passwords that were stored outside then do not fit.
+  /// Passwords that are set in the simulation are hashed with the least work. They fit only there.
   bool has_quick_passwords = false;
 };
 
@@ -47,7 +47,7 @@ struct world_event {
     ended,
     /// The process `id` tried to reach "host:port" in `bytes`, which is outside the simulation.
     blocked,
-    /// The mail server has accepted the email in `bytes`.
+    /// The mail server with the port `id` has accepted the email in `bytes`.
     email,
   };
 
@@ -115,8 +115,14 @@ public:
   void send(uint32_t socket, std::string_view bytes);
   void close(uint32_t socket);
 
+  /// At most so many of the bytes that were sent have yet to be read. `send` itself has no limit.
+  int64_t unread_bytes(uint32_t socket) const;
+
   /// Processes that connect to this name or address reach the driver.
   void serve(const std::string& host, uint16_t port) { network_.serve(host, port); }
+
+  /// Adds another mail server, or changes what one refuses.
+  void serve_mail(const std::string& host, uint16_t port, std::vector<mail_refusal> refusals = {});
 
   void set_link(uint32_t from, uint32_t to, const link_state& state);
 
@@ -131,7 +137,7 @@ public:
 private:
   struct live_process {
     std::unique_ptr<guest_process> guest;
-    uint32_t host = 1;
+    uint32_t clock = 1;
     int64_t wake_us = 0;
     /// It can be ahead of the world's.
     int64_t own_time_us = 0;
@@ -164,8 +170,11 @@ private:
   std::map<uint32_t, live_process> running_;
   std::map<uint32_t, ended_process> ended_;
   std::map<uint32_t, int64_t> clock_errors_ms_;
-  /// By socket.
+  /// By "host:port", and by socket.
+  std::map<std::string, mail_server, std::less<>> mail_servers_;
   std::map<uint32_t, mail_session> mail_sessions_;
+  /// By socket.
+  std::map<uint32_t, int64_t> unread_bytes_;
   std::vector<world_event> events_;
   int64_t last_sync_us_ = 0;
   uint32_t last_process_ = 0;

@@ -1,5 +1,6 @@
 // Clubs' reports, line-ups, cards and suspensions in a league with a cup. Ash play league matches
 // 1, 3 and 5 on 1, 15 and 29 September, and cup matches 1 and 3 on 8 and 22 September.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { becomes, ClubLeague, season, startServer } from '../../support/league/club_league.mjs';

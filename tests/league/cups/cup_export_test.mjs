@@ -1,4 +1,5 @@
 // Every export of a cup can be imported again.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';

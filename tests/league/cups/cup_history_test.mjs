@@ -1,4 +1,5 @@
 // A cup's entries in its league's history, and their undo commands.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { startServer, sunday, TownLeague } from '../../support/league/town_league.mjs';

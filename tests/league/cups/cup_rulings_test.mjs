@@ -1,4 +1,5 @@
 // Keeping clubs apart, rulings on overturned ties, and playing for every place, over HTTP.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { startServer, sunday, teamsOf, TownLeague } from '../../support/league/town_league.mjs';

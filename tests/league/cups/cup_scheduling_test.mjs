@@ -1,4 +1,5 @@
 // Cup dates in drafts and rearrangements, and double bookings between cups and divisions.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import {

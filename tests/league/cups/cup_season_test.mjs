@@ -1,4 +1,5 @@
 // Cups beside divisions: in lists, in a league's season, in calendars, the shell and the audit.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { eventually } from '../../support/cluster/real_cluster.mjs';

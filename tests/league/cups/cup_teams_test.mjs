@@ -1,4 +1,5 @@
 // A cup uses the league's teams and leaves their divisions alone. Other teams enter as guests.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { becomes, ClubLeague, refOf, season, startServer } from '../../support/league/club_league.mjs';

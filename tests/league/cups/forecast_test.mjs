@@ -1,4 +1,5 @@
 // The forecast of a cup, from a real node.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { isSanitized } from '../../support/build_settings.mjs';

@@ -1,11 +1,12 @@
 // A league is deleted in a cluster of three real nodes, and the node that does the work is killed.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, test } from 'node:test';
 import { eventually, RealCluster } from '../../support/cluster/real_cluster.mjs';
+import { runProgram } from '../../support/machine.mjs';
 
 const cluster = new RealCluster({ name: 'deletion' });
 const nodes = [1, 2, 3];
@@ -16,10 +17,10 @@ const send = (...words) => cluster.run('', 'send', ...words, '--id', randomUUID(
 const logOf = id => readFileSync(path.join(cluster.folder, `node-${id}.log`), 'utf8');
 
 /** Runs a command on the data directory of a node that has stopped. */
-function offline(id, ...words) {
+async function offline(id, ...words) {
   const directory = path.join(cluster.folder, `node-${id}`);
-  const { stdout, stderr } = spawnSync(cluster.program, [...words, '--data-dir', directory]);
-  return `${stdout}${stderr}`;
+  const { output, errors } = await runProgram(cluster.program, [...words, '--data-dir', directory]);
+  return output + errors;
 }
 
 test('another node finishes the deletion, and no node keeps anything', async () => {
@@ -52,7 +53,7 @@ test('another node finishes the deletion, and no node keeps anything', async () 
     const child = cluster.nodes.get(id);
     await eventually(() => child.signalCode, 'the node has stopped');
     for (const address of ['team/gone/ash', 'team-manager/gone', 'identity/gone/elm'])
-      assert.match(offline(id, 'history', address), /has been deleted/, `${address} on node ${id}`);
-    assert.match(offline(id, 'history', 'team/kept/ash'), /"position":1/);
+      assert.match(await offline(id, 'history', address), /has been deleted/, `${address} on node ${id}`);
+    assert.match(await offline(id, 'history', 'team/kept/ash'), /"position":1/);
   }
 });

@@ -1,4 +1,5 @@
 // Leagues are deleted through the API and the command line.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { after, before, test } from 'node:test';

@@ -1,4 +1,5 @@
 // The public form: confirmation, places, floods, expiry and erasure.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import path from 'node:path';

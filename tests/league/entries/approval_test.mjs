@@ -1,4 +1,5 @@
 // What an approval creates, and how approved teams and clubs' answers reach a competition.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { becomes, refOf } from '../../support/league/club_league.mjs';

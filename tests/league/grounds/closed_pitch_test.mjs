@@ -1,4 +1,5 @@
 // Closing or removing one pitch: its matches change pitch, then kick-off time, then date.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { eventually } from '../../support/cluster/real_cluster.mjs';

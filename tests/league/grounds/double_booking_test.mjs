@@ -1,4 +1,5 @@
 // Every way of giving a match a date, a ground or a referee warns about a double booking.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';

@@ -1,4 +1,5 @@
 // An import uses the divisions, teams and fixtures that the league has.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { RealNode } from '../../support/cluster/real_node.mjs';

@@ -1,4 +1,5 @@
 // An import that would exceed a limit is refused, like its preview, before it changes anything.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { settles } from '../../support/league/small_leagues.mjs';

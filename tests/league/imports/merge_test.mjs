@@ -1,4 +1,5 @@
 // An import, and its undo, change only the fields that the file has changed.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { eventually } from '../../support/cluster/real_cluster.mjs';

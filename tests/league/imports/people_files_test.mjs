@@ -1,4 +1,5 @@
 // Spreadsheets for people are in their language, have no JSON, and can be imported.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { startServer, TownLeague, year } from '../../support/league/town_league.mjs';

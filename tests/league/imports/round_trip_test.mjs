@@ -1,5 +1,6 @@
 // An export that is imported again loses nothing. The fields of a match come from the API's schema,
 // so a new one fails this test until a match here has it and keeps it, or it is listed as not kept.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';

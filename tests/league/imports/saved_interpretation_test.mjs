@@ -1,4 +1,5 @@
 // The choices that are remembered for a competition's next file.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { startServer, TownLeague } from '../../support/league/town_league.mjs';

@@ -1,6 +1,7 @@
 // Withdrawals, moves, returns, results and rule changes in any order. After each step, the matches,
 // the table and a team's own list are what this file works out from the facts alone.
 // TOUCHLINE_SEED chooses another random walk, and TOUCHLINE_STEPS a longer one.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { RealFront } from '../../support/front/real_front.mjs';

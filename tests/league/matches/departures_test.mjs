@@ -1,4 +1,5 @@
 // Teams that withdraw, move, enter late or take another team's place, on a real server.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { RealFront } from '../../support/front/real_front.mjs';

@@ -1,4 +1,5 @@
 // Line-ups, telephone numbers and live scores: who may change and see them, and when they end.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import path from 'node:path';

@@ -1,4 +1,5 @@
 // Changes across divisions and the importer's questions, through a real server.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { eventually } from '../../support/cluster/real_cluster.mjs';

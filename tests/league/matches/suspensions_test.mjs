@@ -1,5 +1,6 @@
 // Suspensions through a team's move, walkovers, and the rules for yellow cards. Ash play matches 1, 3
 // and 5 of the first division, on 1, 15 and 29 September.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { becomes, refOf, season, startServer } from '../../support/league/club_league.mjs';

@@ -1,5 +1,6 @@
 // "Today" is the date at the league's grounds. At 10:05 UTC it is still yesterday in Pago Pago, and
 // already tomorrow on Kiritimati.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { after, before, test } from 'node:test';

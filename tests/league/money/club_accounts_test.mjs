@@ -1,4 +1,5 @@
 // Fees, payments, statements, bank statements and the summary, on a node.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { RealNode } from '../../support/cluster/real_node.mjs';

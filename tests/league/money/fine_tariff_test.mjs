@@ -1,4 +1,5 @@
 // The tariff's fines, and what undoing their causes does.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { day } from '../../support/cluster/shifted_clock.mjs';

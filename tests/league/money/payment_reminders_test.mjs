@@ -1,4 +1,5 @@
 // Payment reminders, on a node with a mail server.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { day } from '../../support/cluster/shifted_clock.mjs';

@@ -1,4 +1,5 @@
 // Accounts are deleted through the API and the command line, and nothing keeps hold of them.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { accountPath, password, Server } from '../../support/league/privacy_league.mjs';

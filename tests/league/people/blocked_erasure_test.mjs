@@ -1,4 +1,5 @@
 // An erasure reaches the records of an entity that the operator has blocked.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { RealNode } from '../../support/cluster/real_node.mjs';

@@ -1,4 +1,5 @@
 // A treasurer sees no players, and a competition secretary acts only in their own competitions.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { eventually } from '../../support/cluster/real_cluster.mjs';

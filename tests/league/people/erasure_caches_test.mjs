@@ -1,4 +1,5 @@
 // A server that has answered every read names an erased person in none of them afterwards.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';

@@ -1,4 +1,5 @@
 // Suspensions, cards, cup-tying and registrations follow a person through transfers and merges.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { becomes, season, startServer } from '../../support/league/club_league.mjs';

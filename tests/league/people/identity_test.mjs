@@ -1,4 +1,5 @@
 // Merging people, splitting them and marking them as different, with history entries and undo.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { season, startServer } from '../../support/league/club_league.mjs';

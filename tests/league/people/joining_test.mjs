@@ -1,11 +1,12 @@
 // Leagues that release 0.2.0 stored separately are made public, joined, and taken into their second
 // season, on a real server.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { after, before, test } from 'node:test';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
 import { RealFront } from '../../support/front/real_front.mjs';
 import { accountPath, addAccount, claimAccount, serveOldLeagues } from '../../support/league/old_leagues.mjs';
+import { outputOf } from '../../support/machine.mjs';
 
 const front = new RealFront('joining');
 let server;
@@ -357,6 +358,6 @@ test('at the rollover a joined league’s teams move in with all that they have'
     const backup = `${front.folder}/backup`;
     assert.equal((await front.run('', 'backup', backup)).status, 0);
     const target = `${front.folder}/restored`;
-    execFileSync(front.program, ['restore', backup, '--data-dir', target, '--league', 'u14']);
+    await outputOf(front.program, ['restore', backup, '--data-dir', target, '--league', 'u14']);
   });
 });

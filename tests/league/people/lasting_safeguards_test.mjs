@@ -1,5 +1,6 @@
 // Unpublished results, links for parents and squad checks hold through a team's move, a rollover, a
 // restore and a wrong clock.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { renameSync } from 'node:fs';
 import path from 'node:path';

@@ -1,6 +1,6 @@
 // Which texts go into a person's copy, and what their erasure does with each.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import path from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { eventually, RealCluster } from '../../support/cluster/real_cluster.mjs';
@@ -9,6 +9,7 @@ import * as family from '../../support/league/family_league.mjs';
 import { accountPath, password, Server } from '../../support/league/privacy_league.mjs';
 import { unpack } from '../../support/league/stored_files.mjs';
 import { tracesIn, tracesInBytes } from '../../support/storage/file_traces.mjs';
+import { outputOf } from '../../support/machine.mjs';
 
 const { admin, people, texts, zofia } = family;
 
@@ -203,9 +204,9 @@ describe('on a single server', () => {
   test('the choices hold in the records, and when an older backup is restored', async () => {
     const backups = path.join(front.folder, 'backups');
     const backUp = async () => assert.equal((await front.run('', 'backup', backups)).status, 0);
-    const offline = (...words) => execFileSync(front.program, words, { encoding: 'utf8' });
+    const offline = (...words) => outputOf(front.program, words);
     await backUp();
-    const moment = new Date(JSON.parse(offline('backup', 'list', backups, '--format', 'json'))[0].moment_ms);
+    const moment = new Date(JSON.parse(await offline('backup', 'list', backups, '--format', 'json'))[0].moment_ms);
     const table = await must('GET', `${family.season}/table`);
     await erase(keys.zofia, choicesIn(byText((await preview(keys.zofia)).mentions)));
     checkFiles(front.data);
@@ -233,7 +234,10 @@ describe('on a single server', () => {
     assert.equal(status, 0, errors);
     await backUp();
     const restored = path.join(front.folder, 'restored');
-    assert.match(offline('restore', backups, '--data-dir', restored, '--at', moment.toISOString()), /Applied 2 later/u);
+    assert.match(
+      await offline('restore', backups, '--data-dir', restored, '--at', moment.toISOString()),
+      /Applied 2 later/u
+    );
     for (const folder of [front.data, restored]) {
       assert.deepEqual(tracesIn(folder, [...gone, 'allergy', 'brings Zuzanna']), []);
       for (const text of [
@@ -244,7 +248,7 @@ describe('on a single server', () => {
       ])
         assert.notDeepEqual(tracesIn(folder, [text]), [], `${text} in ${folder}`);
     }
-    offline('backup', 'purge', backups);
+    await offline('backup', 'purge', backups);
     assert.deepEqual(tracesIn(backups, gone), []);
     assert.notDeepEqual(tracesIn(backups, ['[…]’s lift also brings […]']), []);
   });

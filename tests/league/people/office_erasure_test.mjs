@@ -1,4 +1,5 @@
 // A child is looked up, exported and erased in data that release 0.2.0 wrote.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,5 @@
 // A club or a referee can name a team's own players only, over HTTP and from a connected program.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';

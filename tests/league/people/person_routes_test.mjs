@@ -1,4 +1,5 @@
 // The directory of people, duplicates, export and erasure on a running server.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { tracesIn } from '../../support/storage/file_traces.mjs';

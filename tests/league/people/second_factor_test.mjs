@@ -1,4 +1,5 @@
 // A second sign-in factor guards every way to get a token, and its secrets stay in the server.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';

@@ -1,4 +1,5 @@
 // Which names visitors see: none of children, of hidden people under any key, or of erased players.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';

@@ -1,5 +1,6 @@
 // What a league shows after an erasure or a change of its privacy rules, and the edition that tells
 // devices about it. Also how a person's copy reads.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { after, before, test } from 'node:test';

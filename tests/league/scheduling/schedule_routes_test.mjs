@@ -1,4 +1,5 @@
 // Drafts and rearrangements are ready to send, and sending them does what they showed.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { eventually } from '../../support/cluster/real_cluster.mjs';

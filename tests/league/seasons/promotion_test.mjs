@@ -1,4 +1,5 @@
 // Teams that are barred from promotion, play-offs that parallel divisions share, and where relegated teams go.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { postImport } from '../../support/league/import_requests.mjs';

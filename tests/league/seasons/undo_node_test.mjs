@@ -1,4 +1,5 @@
 // Undoing the start of a season over HTTP, on a real node.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { after, before, test } from 'node:test';

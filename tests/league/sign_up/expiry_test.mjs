@@ -1,4 +1,5 @@
 // Leagues that signed up and were never used are deleted after a warning, and no others.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import path from 'node:path';

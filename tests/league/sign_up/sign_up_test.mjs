@@ -1,4 +1,5 @@
 // Strangers create leagues over HTTP, as docs/operator/hosting.md describes.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';

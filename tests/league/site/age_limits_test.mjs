@@ -1,4 +1,5 @@
 // Age limits, as the server checks them in registrations and line-ups.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { becomes, startServer } from '../../support/league/club_league.mjs';

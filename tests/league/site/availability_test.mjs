@@ -1,4 +1,5 @@
 // Referees' unavailable dates, and what the league learns about a matchday.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { becomes, season, startServer } from '../../support/league/club_league.mjs';

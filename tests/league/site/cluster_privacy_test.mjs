@@ -1,4 +1,5 @@
 // Privacy at every gateway of a cluster: a name that has just been hidden, and /metrics.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { eventually, RealCluster } from '../../support/cluster/real_cluster.mjs';

@@ -1,12 +1,13 @@
 // A league's home page and the search, as a real server answers them.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { startServer, sunday, teamsOf, TownLeague, year } from '../../support/league/town_league.mjs';
 import { addAccount, serveOldLeagues } from '../../support/league/old_leagues.mjs';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
 import { RealFront } from '../../support/front/real_front.mjs';
+import { outputOf } from '../../support/machine.mjs';
 
 const visitor = undefined;
 let front;
@@ -169,7 +170,7 @@ test('a season that was only replayed has a home page', async t => {
   const replayed = new RealFront('home-replay');
   t.after(() => replayed.stop());
   const file = fileURLToPath(new URL('../../../data/2022-23/en.1.json', import.meta.url));
-  execFileSync(replayed.program, ['season', 'replay', file, '--data-dir', replayed.data], { stdio: 'ignore' });
+  await outputOf(replayed.program, ['season', 'replay', file, '--data-dir', replayed.data]);
   await replayed.start('--public-reads');
   const home = await (await fetch(`${replayed.base}/v1/pyramids/english-premier-league/home`)).json();
   assert.match(home.name, /Premier League/);

@@ -1,4 +1,5 @@
 // Notices, the privacy notice and the legal notice on a real server: who reads them, and their history.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { startServer, TownLeague, year } from '../../support/league/town_league.mjs';

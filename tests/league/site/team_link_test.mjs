@@ -1,4 +1,5 @@
 // Links for parents in a private league: what they show, who can make them, and when they end.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { eventually } from '../../support/cluster/real_cluster.mjs';

@@ -1,4 +1,5 @@
 // Names in right-to-left scripts, in the titles of the server's HTML and of calendars.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { startServer, sunday, year } from '../../support/league/town_league.mjs';

@@ -1,13 +1,14 @@
 // Real nodes whose clocks are wrong for a while, as docs/operator/clock.md describes.
+import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { describe, test } from 'node:test';
 import { eventually, pause } from '../../support/cluster/real_cluster.mjs';
 import { ClockCluster } from '../../support/cluster/clock_cluster.mjs';
 import { day, hour, year } from '../../support/cluster/shifted_clock.mjs';
+import { MailServer } from '../../support/mail/mail_server.mjs';
 
 const season = '/leagues/town.1/seasons/2020-21';
 /** Several rounds of the timers and background jobs, in which nothing must happen. */
@@ -40,17 +41,14 @@ const results = async cluster => (await cluster.must('GET', `${season}/fixtures`
 
 async function startMailServer(t) {
   const folder = mkdtempSync(path.join(os.tmpdir(), 'touchline-clock-mail-'));
-  const file = path.join(folder, 'mail');
-  const child = spawn('/usr/bin/python3', [path.join(process.env.TOUCHLINE_SOURCE_DIR, 'tests/support/mail/mail_server.py'), file]);
+  const server = await MailServer.start(folder);
   t.after(() => {
-    child.kill();
+    server.stop();
     rmSync(folder, { recursive: true, force: true });
   });
-  const read = name => (existsSync(name) ? readFileSync(name, 'utf8') : '');
-  const port = await eventually(() => read(`${file}.port`).trim(), 'the mail server');
   return {
-    sections: `mail {\nserver = "127.0.0.1"\nport = ${port}\ntls = "none"\nfrom = "office@league.test"\naddress = "https://league.test"\n}\n`,
-    has: name => read(file).includes(`${name}@league.test`)
+    sections: `mail {\nserver = "127.0.0.1"\nport = ${server.port}\ntls = "none"\nfrom = "office@league.test"\naddress = "https://league.test"\n}\n`,
+    has: name => server.emails().some(x => x.to === `${name}@league.test`)
   };
 }
 
@@ -73,7 +71,7 @@ describe('a wrong clock', { concurrency: 3 }, () => {
       await setWrong();
       const early = await cluster.signIn();
       await cluster.untilDoubt(true);
-      assert.match(cluster.operate(['nodes']), /the clock of node 1 is in doubt: it is (365|40) days ahead/u);
+      assert.match(await cluster.operate(['nodes']), /the clock of node 1 is in doubt: it is (365|40) days ahead/u);
       assert.ok((await cluster.metric('touchline_clock_doubt_seconds')) > 39 * day);
       await pause(roundsMs);
       cluster.shift(0);
@@ -103,12 +101,12 @@ describe('a wrong clock', { concurrency: 3 }, () => {
     await cluster.signIn();
     await eventually(async () => (await results(cluster)) === 1, 'the result');
     await cluster.untilDoubt(true);
-    assert.match(cluster.operate(['nodes']), /40 days ahead of the last trusted time after an outage.*confirm-time/u);
+    assert.match(await cluster.operate(['nodes']), /40 days ahead of the last trusted time after an outage.*confirm-time/u);
     assert.ok(await exists(cluster, 'village'));
-    assert.match(cluster.operate(['confirm-time']), /^Confirmed the time: /u);
+    assert.match(await cluster.operate(['confirm-time']), /^Confirmed the time: /u);
     await cluster.untilDoubt(false);
     await eventually(async () => !(await exists(cluster, 'village')), 'the deletion');
-    assert.match(cluster.operate(['history', 'audit/cluster']), /confirm the time/u);
+    assert.match(await cluster.operate(['history', 'audit/cluster']), /confirm the time/u);
   });
 
   test("a command gets the cluster's time, not its sender's", async t => {
@@ -116,8 +114,8 @@ describe('a wrong clock', { concurrency: 3 }, () => {
     for (const error of [-day, day]) {
       const team = error < 0 ? 'behind' : 'ahead';
       cluster.shift(error, [2]);
-      cluster.operate(['send', 'team.create', 'league=town.1', `team=${team}`, `name=${team}`, '--id', team], 2);
-      const [record] = cluster.operate(['history', `team/town/${team}`]).split('\n').filter(Boolean).map(x => JSON.parse(x));
+      await cluster.operate(['send', 'team.create', 'league=town.1', `team=${team}`, `name=${team}`, '--id', team], 2);
+      const [record] = (await cluster.operate(['history', `team/town/${team}`])).split('\n').filter(Boolean).map(x => JSON.parse(x));
       assert.ok(Math.abs(record.time_ms - Date.now()) < hour * 1000, JSON.stringify(record));
     }
   });
@@ -165,7 +163,7 @@ describe('a wrong clock', { concurrency: 3 }, () => {
     for (const league of leagues) await requestDeletion(cluster, league);
     cluster.shift(year, [2]);
     await cluster.untilDoubt(true, 2);
-    assert.match(cluster.operate(['nodes']), /node 2 is in doubt: it is 365 days ahead of the cluster's time/u);
+    assert.match(await cluster.operate(['nodes']), /node 2 is in doubt: it is 365 days ahead of the cluster's time/u);
     assert.equal(await cluster.metric('touchline_troubles{trouble="clock-in-doubt"}', 1), 0);
     await cluster.signIn({}, 2);
     await pause(roundsMs);
@@ -183,8 +181,11 @@ describe('a wrong clock', { concurrency: 3 }, () => {
     // An operator can.
     cluster.shift(year);
     await cluster.signIn();
+    // Until a node has heard that the others have jumped too, it still uses their old time.
+    const doubts = async () => (await cluster.operate(['nodes'])).match(/365 days ahead of the last trusted time/gu);
+    await eventually(async () => (await doubts())?.length === 3, 'all nodes use the new time, and doubt it');
     for (const id of [1, 2, 3]) await cluster.untilDoubt(true, id);
-    const confirmed = JSON.parse(cluster.operate(['shell', '--yes', '--format', 'json', '-c', 'confirm-time']));
+    const confirmed = JSON.parse(await cluster.operate(['shell', '--yes', '--format', 'json', '-c', 'confirm-time']));
     assert.deepEqual(confirmed.confirmed, [1, 2, 3]);
     for (const league of leagues) await eventually(async () => !(await exists(cluster, league)), league);
   });

@@ -1,9 +1,9 @@
 // Real nodes, each with a clock of its own that a test can set wrong.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { outputOf } from '../machine.mjs';
 import { eventually, RealCluster } from './real_cluster.mjs';
 import { ShiftedClock } from './shifted_clock.mjs';
 
@@ -39,8 +39,7 @@ export class ClockCluster extends RealCluster {
 
   /** Runs a command on the machine of a node, as an operator. */
   operate(words, id = 1) {
-    const options = { encoding: 'utf8', env: this.clocks[id - 1].env };
-    return execFileSync(this.program, [...words, '--config', this.configuration], options);
+    return outputOf(this.program, [...words, '--config', this.configuration], { env: this.clocks[id - 1].env });
   }
 
   async ask(method, target, body, { id = 1, token = this.bearer, key } = {}) {
@@ -60,7 +59,7 @@ export class ClockCluster extends RealCluster {
   /** Starts `count` nodes, and signs in as their first operator. */
   async open(count) {
     await this.start(count);
-    const invitation = /[^\s"]+:\d+:[^\s"]+/u.exec(this.operate(['account', 'create', 'op', '--role', 'operator']))[0];
+    const invitation = /[^\s"]+:\d+:[^\s"]+/u.exec(await this.operate(['account', 'create', 'op', '--role', 'operator']))[0];
     await this.must('POST', '/accounts/op/activation', { invitation, password });
     await this.signIn();
   }

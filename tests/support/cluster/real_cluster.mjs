@@ -1,12 +1,11 @@
 // A cluster of real processes with fronts, and the program's commands against it.
-import { spawn } from 'node:child_process';
 import { mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { builtProgram } from '../built_program.mjs';
-import { freePorts } from '../free_ports.mjs';
+import { machine } from '../machine.mjs';
 
-export const pause = ms => new Promise(done => setTimeout(done, ms));
+export const pause = ms => machine.pause(ms);
 
 /** Waits until `isTrue` answers with something; throws after `patienceMs`. */
 export async function eventually(isTrue, what, patienceMs = 60000) {
@@ -46,9 +45,9 @@ export class RealCluster {
 
   /** Starts nodes 1 to `count`, each with a front, on `ports` or on free ones. */
   async start(count, ports) {
-    this.ports = ports ?? (await freePorts(count, 0));
+    this.ports = ports ?? (await machine.freePorts(count, 0));
     // A front's port is a prefix and the id of its node.
-    this.fronts = await freePorts(count, 1);
+    this.fronts = await machine.freePorts(count, 1);
     const prefix = (this.fronts[0] - 1) / 10;
     const nodes = this.ports.map(
       (port, i) => `    {
@@ -86,7 +85,7 @@ front {
   startNode(id) {
     const log = openSync(path.join(this.folder, `node-${id}.log`), 'a');
     const words = ['node', '--config', this.configuration, '--id', String(id)];
-    const child = spawn(this.program, words, {
+    const child = machine.spawn(this.program, words, {
       stdio: ['ignore', log, log],
       env: { ...process.env, ...this.environmentOf(id) }
     });
@@ -118,7 +117,7 @@ front {
   /** Begins a command against the cluster. */
   begin(...words) {
     const nodes = this.ports.map(x => `127.0.0.1:${x}`).join(',');
-    const child = spawn(this.program, [...words, '--connect', nodes], {
+    const child = machine.spawn(this.program, [...words, '--connect', nodes], {
       stdio: ['pipe', 'pipe', 'pipe'],
       env: this.token ? { ...process.env, TOUCHLINE_TOKEN: this.token } : process.env
     });

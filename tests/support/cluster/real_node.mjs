@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { freePorts } from '../free_ports.mjs';
 import { RealFront } from '../front/real_front.mjs';
+import { machine } from '../machine.mjs';
 
 export class RealNode extends RealFront {
   configuration = path.join(this.folder, 'node.conf');
@@ -13,7 +13,7 @@ export class RealNode extends RealFront {
   /** Understands `--config FILE`, for a file without the sections `cluster` and `touchline`. */
   async serverWords([option, file]) {
     assert.ok([undefined, '--config'].includes(option), `a node has no option ${option}`);
-    this.nodePort ??= (await freePorts(1, 0))[0];
+    this.nodePort ??= (await machine.freePorts(1, 0))[0];
     const given = file ? readFileSync(file, 'utf8') : '';
     const section = /^front \{/m;
     const withGateway = section.test(given) ? given : `${given}\nfront {\n}`;

@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { machine } from '../machine.mjs';
 
 /** In seconds. */
 export const minute = 60;
@@ -10,9 +11,16 @@ export const hour = 60 * minute;
 export const day = 24 * hour;
 export const year = 365 * day;
 
+/** Above those of the simulated hosts. */
+let lastSimulatedClock = 1000;
+
 export class ShiftedClock {
   /** @param {string} folder A temporary folder, which the test removes. */
   constructor(folder) {
+    if (machine.simulation) {
+      this.env = { ...process.env, SIMULATED_CLOCK: String(++lastSimulatedClock) };
+      return;
+    }
     const library = path.join(folder, 'shifted_clock.so');
     if (!existsSync(library)) {
       const source = fileURLToPath(new URL('shifted_clock.c', import.meta.url));
@@ -32,6 +40,7 @@ export class ShiftedClock {
 
   /** @param {number} seconds How far the clock is ahead from now on. 0 corrects it. */
   shift(seconds) {
-    writeFileSync(this.file, BigInt64Array.of(BigInt(seconds)), { flag: 'r+' });
+    if (machine.simulation) machine.simulation.shiftClock(Number(this.env.SIMULATED_CLOCK), seconds * 1000);
+    else writeFileSync(this.file, BigInt64Array.of(BigInt(seconds)), { flag: 'r+' });
   }
 }

@@ -1,10 +1,9 @@
 // A front on a data directory of its own, as somebody starts it who has never seen the program.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { freePorts } from '../free_ports.mjs';
+import { machine, runProgram } from '../machine.mjs';
 import { eventually, pause } from '../cluster/real_cluster.mjs';
 
 const program = path.join(process.env.TOUCHLINE_BINARY_DIR, 'touchline');
@@ -20,9 +19,9 @@ export class RealFront {
 
   /** Begins, or begins again on the same data and the same port. */
   async start(...more) {
-    this.port ??= (await freePorts(1, 0))[0];
+    this.port ??= (await machine.freePorts(1, 0))[0];
     this.base = `http://127.0.0.1:${this.port}`;
-    this.child = spawn(
+    this.child = machine.spawn(
       this.program,
       await this.serverWords(more),
       { stdio: ['ignore', 'ignore', 'pipe'], cwd: this.folder, env: this.environment }
@@ -50,18 +49,7 @@ export class RealFront {
 
   /** Runs a command about the same data directory, while the front runs. */
   run(input, ...words) {
-    const child = spawn(this.program, [...words, ...this.commandOptions()], {
-      stdio: ['pipe', 'pipe', 'pipe'],
-      cwd: this.folder
-    });
-    let output = '';
-    let errors = '';
-    child.stdout.on('data', x => (output += x));
-    child.stderr.on('data', x => (errors += x));
-    child.stdin.end(input);
-    return new Promise(done =>
-      child.once('close', status => done({ status, output, errors: errors }))
-    );
+    return runProgram(this.program, [...words, ...this.commandOptions()], { input, cwd: this.folder });
   }
 
   /** Runs a command that must succeed, and returns its output. */

@@ -1,13 +1,11 @@
 // A node on which anyone can sign up, with a local mail server and a clock that can be moved.
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { promisify } from 'node:util';
 import { eventually } from '../cluster/real_cluster.mjs';
 import { RealNode } from '../cluster/real_node.mjs';
 import { ShiftedClock } from '../cluster/shifted_clock.mjs';
-import { freePorts } from '../free_ports.mjs';
+import { machine, outputOf } from '../machine.mjs';
 import { MailServer } from '../mail/mail_server.mjs';
 import { password } from './old_leagues.mjs';
 import { Server } from './privacy_league.mjs';
@@ -38,7 +36,7 @@ export class HostingSite extends Server {
   async start(hosting = this.hosting ?? noRateLimits) {
     this.hosting = hosting;
     this.mail ??= await MailServer.start(this.node.folder);
-    this.node.port ??= (await freePorts(1, 0))[0];
+    this.node.port ??= (await machine.freePorts(1, 0))[0];
     this.base = `http://127.0.0.1:${this.node.port}`;
     this.settingsFile = path.join(this.node.folder, 'hosting.conf');
     writeFileSync(this.settingsFile, `${this.sections(hosting)}front {\ntrusted-proxies = ["127.0.0.1"]\n}\n`);
@@ -79,10 +77,9 @@ hosting {
   }
 
   /** Runs a command with the node's clock, and returns its output. */
-  async command(...words) {
+  command(...words) {
     const { node, clock } = this;
-    const done = await promisify(execFile)(node.program, [...words, ...node.commandOptions()], { env: clock.env });
-    return done.stdout;
+    return outputOf(node.program, [...words, ...node.commandOptions()], { env: clock.env });
   }
 
   /** A visitor's request below /v1/sign-up. Unlike `ask`, it returns a 429. */

@@ -2,7 +2,7 @@
 // publishes. tests/data/stored/2c41290-privacy.tar.xz is this league as release 0.2.0 stored it.
 import assert from 'node:assert/strict';
 import { inflateRawSync } from 'node:zlib';
-import { eventually, longTokenMs } from '../cluster/real_cluster.mjs';
+import { eventually, longTokenMs, pause } from '../cluster/real_cluster.mjs';
 
 export const password = 'a whole sentence here';
 export const league = '/v1/leagues/u12';
@@ -26,7 +26,7 @@ export class Server {
       const reply = await fetch(this.base + target, { method, headers, body: JSON.stringify(body) });
       const bytes = Buffer.from(await reply.arrayBuffer());
       if (reply.status !== 429) return { status: reply.status, text: textOf(bytes) };
-      await new Promise(done => setTimeout(done, 200));
+      await pause(200);
     }
   }
 

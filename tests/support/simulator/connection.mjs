@@ -13,6 +13,7 @@ export class Connection {
   #wanted = 0;
   #events = [];
   #errors = '';
+  #isNeeded = true;
 
   /**
    * @param {(events: SimulatorEvent[]) => void} onPause Gets the events of one run, of which the last is "paused".
@@ -29,6 +30,7 @@ export class Connection {
       ([status, signal]) => onEnd(new Error(`The simulator has ended (${signal ?? status}). ${this.#errors}`)),
       () => {}
     );
+    this.keepAlive(false);
   }
 
   /** Keeps a request until `run`. */
@@ -43,8 +45,16 @@ export class Connection {
     this.#child.stdin.write(Buffer.concat(this.#queued.splice(0)));
   }
 
+  /** A test can end while the simulator is idle, which then ends too. */
+  keepAlive(isNeeded) {
+    if (isNeeded === this.#isNeeded || this.#child.stdin.writableEnded) return;
+    this.#isNeeded = isNeeded;
+    for (const x of [this.#child, ...this.#child.stdio]) x[isNeeded ? 'ref' : 'unref']();
+  }
+
   /** The simulator then kills its processes. */
   close() {
+    this.keepAlive(true);
     this.#child.stdin.end();
     return this.ended;
   }

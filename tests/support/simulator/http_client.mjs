@@ -1,7 +1,8 @@
 // HTTP/1.1 over simulated sockets. Node.js's own client would take most of a test's time, and uses real timers.
 
 /** @typedef {{method?: string, path: string, headers?: Record<string, string>, body?: string | Uint8Array}} Request */
-/** @typedef {{status: number, headers: Record<string, string>, bytes: Buffer}} Reply */
+/** @typedef {{read: () => Promise<Buffer | undefined>, close: () => void}} EventStream */
+/** @typedef {{status: number, headers: Record<string, string>, bytes?: Buffer, stream?: EventStream}} Reply */
 
 /** Reads one response. */
 class ResponseReader {
@@ -38,6 +39,11 @@ class ResponseReader {
       this.#left = parseInt(chunk[1], 16);
     } while (this.#unread.length > 0);
     return false;
+  }
+
+  /** What has arrived of the body since the last call. */
+  takeParts() {
+    return Buffer.concat(this.#parts.splice(0));
   }
 
   /** Returns whether the end of the connection completes the response. */
@@ -124,10 +130,33 @@ export class HttpClient {
     ++this.#open;
     const connection = { isUsed: false };
     connection.socket = this.simulation.connect(this.url.hostname, Number(this.url.port || 80), {
-      data: bytes => connection.job?.reader.take(bytes) && this.#finish(connection),
+      data: bytes => this.#take(connection, bytes),
       end: () => this.#lose(connection)
     });
     return connection;
+  }
+
+  #take(connection, bytes) {
+    const { job } = connection;
+    const isComplete = job.reader.take(bytes);
+    if (job.reader.reply?.headers['content-type'] === 'text/event-stream') this.#stream(connection, isComplete);
+    else if (isComplete) this.#finish(connection);
+  }
+
+  #stream(connection, isComplete) {
+    const { job } = connection;
+    const read = async () => {
+      for (;;) {
+        const part = job.reader.takeParts();
+        if (part.length > 0) return part;
+        if (connection.isLost) return undefined;
+        await new Promise(resolve => (job.wake = resolve));
+      }
+    };
+    job.reader.reply.stream ??= { read, close: () => this.#lose(connection) };
+    job.resolve(job.reader.reply);
+    job.wake?.();
+    if (isComplete) this.#lose(connection);
   }
 
   #finish(connection) {
@@ -141,7 +170,10 @@ export class HttpClient {
 
   #lose(connection) {
     const { job, isUsed, socket } = connection;
+    if (connection.isLost) return;
+    connection.isLost = true;
     socket.close();
+    job?.wake?.();
     --this.#open;
     this.#idle = this.#idle.filter(x => x !== connection);
     // As browsers do: the server may have closed an idle connection while the request was on its way.

@@ -4,8 +4,9 @@ import { EventEmitter } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { Connection } from './connection.mjs';
-import { parseEmail } from './emails.mjs';
+import { mailServer, parseEmail } from './emails.mjs';
 import { HttpClient } from './http_client.mjs';
 
 export const minuteMs = 60000;
@@ -47,6 +48,7 @@ export class Simulation {
   #timers = new Map();
   #services = new Map();
   #clients = new Map();
+  #mailboxes = new Map([[mailServer.port, this.emails]]);
   /** What the test waits for: the functions that reject its promises. */
   #waits = new Set();
 
@@ -55,7 +57,7 @@ export class Simulation {
    * @param {number} [options.seed]
    * @param {string | number} [options.date] The time of day at the start.
    * @param {string} [options.program] What `run` runs. It also provides the simulator.
-   * @param {boolean} [options.quickPasswords] False for data whose passwords were hashed outside the simulator.
+   * @param {boolean} [options.quickPasswords] False for passwords that must also fit outside the simulator.
    * @param {string} [options.folder] The working directory. By default it is new, and `stop` removes it.
    */
   constructor({ seed = 1, date = '2027-01-06T09:00Z', program, quickPasswords = true, folder } = {}) {
@@ -125,16 +127,18 @@ export class Simulation {
 
   /**
    * Starts a process in `folder`. `kill(signal)` signals it, and `ended()` waits for its exit status.
-   * @param {{host?: number, env?: Record<string, string>, input?: string | Buffer}} [options] It inherits no variables.
+   * @param {{host?: number, clock?: number, cwd?: string, env?: object, input?: string | Buffer}} [options] It inherits
+   *   no variables. `clock` stands for its host in `shiftClock`.
    */
-  spawn(program, words, { host = 1, env, input } = {}) {
+  spawn(program, words, { host = 1, clock, cwd, env, input } = {}) {
     const id = ++this.#counts.processes;
     const child = new SimulatedProcess();
     child.kill = (signal = 'SIGTERM') =>
       this.#connection.post({ do: 'signal', id, signal: os.constants.signals[signal] });
     child.ended = async () => child.exitCode ?? this.#wait(new Promise(resolve => child.once('close', resolve)));
     this.#processes.set(id, child);
-    this.#connection.post({ do: 'spawn', program, arguments: words.map(String), host, environment: env }, input);
+    const request = { do: 'spawn', program, arguments: words.map(String), host, clock, folder: cwd, environment: env };
+    this.#connection.post(request, input);
     return child;
   }
 
@@ -170,6 +174,16 @@ export class Simulation {
   }
 
   /**
+   * Adds a mail server, or changes what it refuses. Returns the list that gets its emails.
+   * @param {{prefix: string, reply: string, once?: boolean}[]} [refusals] For recipients whose address begins so.
+   */
+  serveMail(host, port, refusals) {
+    this.#connection.post({ do: 'serve_mail', host, port, refusals });
+    if (!this.#mailboxes.has(port)) this.#mailboxes.set(port, []);
+    return this.#mailboxes.get(port);
+  }
+
+  /**
    * Sends an HTTP request to a server such as "http://127.0.1.2:8080". Header names are in lower case.
    * @param {import('./http_client.mjs').Request} request
    * @returns {Promise<import('./http_client.mjs').Reply>}
@@ -179,13 +193,22 @@ export class Simulation {
     return this.#wait(this.#clients.get(base).request(request));
   }
 
-  /** Like the global function, but it follows no redirects and waits for the whole body. */
-  fetch = async (url, { method = 'GET', headers, body } = {}) => {
+  /** Like the global function, but it follows no redirects, and only event streams arrive in parts. */
+  fetch = async (url, { method = 'GET', headers, body, signal } = {}) => {
     const { origin, pathname, search } = new URL(url);
     const sent = Object.fromEntries(new Headers(headers));
     if (typeof body === 'string') sent['content-type'] ??= 'text/plain;charset=UTF-8';
     const reply = await this.request(origin, { method, path: pathname + search, headers: sent, body });
-    return new Response(reply.bytes.length > 0 ? reply.bytes : null, reply);
+    if (reply.headers['content-encoding'] === 'gzip' && reply.bytes.length > 0) reply.bytes = gunzipSync(reply.bytes);
+    if (!reply.stream) return new Response(reply.bytes.length > 0 ? reply.bytes : null, reply);
+    signal?.addEventListener('abort', reply.stream.close);
+    const pull = async into => {
+      const part = await this.#wait(reply.stream.read());
+      if (signal?.aborted) into.error(signal.reason);
+      else if (part) into.enqueue(part);
+      else into.close();
+    };
+    return new Response(new ReadableStream({ pull, cancel: reply.stream.close }, { highWaterMark: 0 }), reply);
   };
 
   /** A hash of all that has crossed the network so far, with its time. */
@@ -231,6 +254,7 @@ export class Simulation {
     setImmediate(() => {
       this.#isRunning = this.#waits.size > 0;
       if (this.#isRunning) this.#connection.run(silenceMs * 1000);
+      this.#connection.keepAlive(this.#isRunning);
     });
   }
 
@@ -248,7 +272,7 @@ export class Simulation {
     if (name === 'data') this.#sockets.get(id)?.data(bytes);
     else if (name === 'ended') this.#sockets.get(id)?.end();
     else if (name === 'accepted') this.#addSocket(id, this.#services.get(bytes.toString()));
-    else if (name === 'email') this.emails.push(parseEmail(bytes));
+    else if (name === 'email') this.#mailboxes.get(id).push(parseEmail(bytes));
     else if (name === 'blocked') this.blocked.push(bytes.toString());
     else if (name === 'exited') this.#endProcess(id, Number(bytes.toString()));
     else if (name === 'output' || name === 'errors') {
