@@ -50,7 +50,7 @@ export class Client {
   #polls = 0;
   #server;
 
-  /** @param {import('./servers/servers.mjs').Servers} server */
+  /** @param {import('./servers.mjs').Servers} server */
   constructor(server) {
     this.#server = server;
   }

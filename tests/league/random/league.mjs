@@ -86,7 +86,7 @@ export class League {
     await this.read();
   }
 
-  emails = () => this.server.emails;
+  emails = () => this.server.emails();
 
   eventually = (isTrue, what) => this.server.eventually(isTrue, what);
 

@@ -11,8 +11,8 @@ const maxChoices = 5;
 const maxExtraTurns = 2;
 
 // Rulings overrule each other when they concern the same match, which random picks would hardly ever arrange.
-const departures = { 'withdraw a team': 3, 'move a team': 1 };
-const rulingsOnOpenMatch = { ...departures, 'award a match': 7, 'enter a result': 2, 'postpone a match': 1 };
+const departures = { 'withdraw a team': 4, 'move a team': 1 };
+const rulingsOnOpenMatch = { ...departures, 'award a match': 5, 'enter a result': 2, 'postpone a match': 1 };
 const rulingsOnResult = {
   ...departures,
   'correct a result': 4,
@@ -24,7 +24,7 @@ const undos = ['undo a correction', 'undo a withdrawal', 'undo any change'];
 const rulingsInBurst = 3;
 
 /** A change that is undone late meets everything that has been built on it. */
-const afterthoughts = { 'undo a withdrawal': 1, 'undo any change': 1, 'move a team back': 1 };
+const afterthoughts = ['undo a withdrawal', 'undo any change', 'move a team back'];
 
 const clusterFaults = ['kill a node', 'cut off a node', 'break a link', 'slow down a link'];
 const tasks = ['restart', 'crash', 'have an outage', 'compact', 'back up and restore', 'download and upload'];
@@ -57,8 +57,8 @@ export class Plan {
   }
 
   /** @returns {Promise<boolean | undefined>} Whether it was accepted, or nothing if it found nothing to act on. */
-  async #step(action, { prefers, undoChance = 0.3 } = {}) {
-    const undo = !actions[action].isCompound && this.#random.chance(undoChance);
+  async #step(action, prefers) {
+    const undo = !actions[action].isCompound && this.#random.chance(0.3);
     const isAccepted = await this.#run.step({ number: this.#number + 1, action, undo }, prefers);
     this.#number = this.#run.steps.at(-1)?.number ?? 0;
     const misses = this.#misses.get(action);
@@ -68,12 +68,12 @@ export class Plan {
   }
 
   /** Plays the first of `names` that finds something to act on. */
-  async #firstOf(names, options) {
-    for (const name of names) if ((await this.#step(name, options)) !== undefined) return;
+  async #firstOf(names, prefers) {
+    for (const name of names) if ((await this.#step(name, prefers)) !== undefined) return;
   }
 
-  #oneOf(weights, options) {
-    return this.#firstOf(new Set(this.#random.sample(weighted(weights), maxChoices)), options);
+  #oneOf(weights, prefers) {
+    return this.#firstOf(new Set(this.#random.sample(weighted(weights), maxChoices)), prefers);
   }
 
   /** Every second step tries the actions that have not been accepted yet, starting with those that are seldom possible. */
@@ -102,10 +102,9 @@ export class Plan {
     const earlier = new Set((await league.history(20)).map(x => x.id));
     for (let i = rulingsInBurst + random.below(2); i > 0; --i) {
       const rulings = league.match(key, match.number)?.score ? rulingsOnResult : rulingsOnOpenMatch;
-      await this.#oneOf(rulings, { prefers, undoChance: 0.15 });
+      await this.#oneOf(rulings, prefers);
     }
-    for (const name of random.sample(undos, 2 + random.below(2)))
-      await this.#step(name, { prefers: x => !earlier.has(x.id) });
+    for (const name of random.sample(undos, 2 + random.below(2))) await this.#step(name, x => !earlier.has(x.id));
   }
 
   /** Random steps and bursts, until the league has had `count` steps. */
@@ -147,15 +146,15 @@ export class Plan {
       await this.#step('end a division early');
     }
     await this.#step('play all remaining matches');
-    await this.#oneOf(afterthoughts);
+    for (const name of random.sample(afterthoughts, 2)) await this.#step(name);
     await this.#randomSteps(3, x => x.afterSeason);
   }
 
-  /** In half of the runs the secretary then notices a wrong result, undoes the start of the season, and starts it again. */
+  /** In most runs the secretary then notices a wrong result, undoes the start of the season, and starts it again. */
   async #startNextSeason() {
     const random = this.#random;
     await this.#finishSeason();
-    if (!(await this.#step('start the next season')) || random.chance(0.5)) return;
+    if (!(await this.#step('start the next season')) || random.chance(0.3)) return;
     if (random.chance(0.5)) await this.#step('create the cup');
     await this.#randomSteps(random.below(3), x => x.beforeSeason);
     if (!(await this.#step('undo the start of the season'))) return;
@@ -166,7 +165,7 @@ export class Plan {
 
   /** @param {number} count The number of the league's steps. A run can have a few more, so that its seasons end. */
   async play(count) {
-    const closingSteps = 5;
+    const closingSteps = 7;
     await this.#playSeason(Math.floor(count * 0.55));
     await this.#startNextSeason();
     await this.#playSeason(count - closingSteps);

@@ -8,7 +8,7 @@ import { checkInvariants } from './invariants.mjs';
 import { League } from './league.mjs';
 import { Plan } from './plan.mjs';
 import { NothingToChoose, Random } from './random.mjs';
-import { Servers } from './servers/servers.mjs';
+import { Servers } from './servers.mjs';
 import { setUp } from './set_up.mjs';
 import { asTest, shrink } from './shrinker.mjs';
 
@@ -50,9 +50,9 @@ export class Run {
   /** The newest entries of the history, and the reads that go with them. */
   #history;
 
-  constructor({ seed, layout, server }, coverage) {
+  constructor({ seed, layout, server }, coverage, running = new Servers(server, seed)) {
     this.setting = { seed, layout, server };
-    this.league = new League(seed, new Servers(server, seed), coverage);
+    this.league = new League(seed, running, coverage);
   }
 
   /**
@@ -182,10 +182,10 @@ export function playCase(wanted, { coverage = new Coverage(), logFolder } = {}) 
 /**
  * Plays the steps that a seed chooses.
  * @param {number} seed
- * @param {Options & {steps: number}} options
+ * @param {Options & {steps: number, server?: object}} options `server` replaces the simulated ones.
  */
-export function playSeed(seed, { steps, coverage = new Coverage(), logFolder }) {
-  const run = new Run(settingOf(seed), coverage);
+export function playSeed(seed, { steps, coverage = new Coverage(), logFolder, server }) {
+  const run = new Run(settingOf(seed), coverage, server);
   return run.play(() => new Plan(run).play(steps), logFolder);
 }
 

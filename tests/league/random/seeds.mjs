@@ -1,9 +1,13 @@
 // The fixed seeds of the suite, in parts that can run at the same time. tools/random-leagues.mjs plays others.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { isSanitized } from '../../support/build_settings.mjs';
 import { actions } from './actions/all.mjs';
 import { Coverage } from './findings.mjs';
 import { explain, playSeed, settingOf } from './runner.mjs';
+
+/** The options of a test that needs the simulator. */
+export const simulated = { skip: isSanitized && 'the simulator does not run under a sanitizer' };
 
 const seedsInPart = 34;
 const steps = 100;
@@ -15,7 +19,7 @@ export function testPart(part) {
 
   for (let seed = (part - 1) * seedsInPart + 1; seed <= part * seedsInPart; ++seed) {
     const { layout, server } = settingOf(seed);
-    test(`seed ${seed} keeps every invariant (${layout}, ${server})`, async () => {
+    test(`seed ${seed} keeps every invariant (${layout}, ${server})`, simulated, async () => {
       const outcome = await playSeed(seed, { steps, coverage });
       if (outcome.broken.length === 0) return;
       // One fault can break many seeds, and shrinking them all would exceed the test's time limit.
@@ -25,7 +29,7 @@ export function testPart(part) {
     });
   }
 
-  test('every action and command was accepted, and every invariant was checked', t => {
+  test('every action and command was accepted, and every invariant was checked', simulated, t => {
     for (const line of coverage.knownFailures()) t.diagnostic(line);
     assert.deepEqual(coverage.gaps(Object.keys(actions)), []);
   });

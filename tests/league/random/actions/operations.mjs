@@ -12,10 +12,10 @@ const keepsHistory = invariant("an operator's task keeps the history");
 /** Longer outages would change the reads, because deadlines pass. */
 const outagesMs = [2000, 70000, 360000];
 
-const isHealthy = server => !server.fault;
+const isHealthy = server => server.isHealthy;
 
 /** A cluster survives one fault at a time. */
-const canTakeFault = server => server.isCluster && !server.fault;
+const canTakeFault = server => server.isCluster && server.isHealthy;
 
 /** `task` returns its problems, if it can have any. */
 function operation(isPossible, task) {
@@ -81,7 +81,7 @@ export const actions = {
   'break a link': operation(canTakeFault, league => league.server.breakLink(...anyLink(league))),
   'slow down a link': operation(canTakeFault, league => league.server.slowDownLink(...anyLink(league))),
   'repair the cluster': operation(
-    server => server.fault,
+    server => server.isCluster && !server.isHealthy,
     league => league.server.repair()
   )
 };

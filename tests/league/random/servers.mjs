@@ -1,11 +1,11 @@
 // The simulated servers of a run: one `front`, one `node`, or a cluster of three nodes, each on its own host.
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { mailServer } from '../../../support/simulator/emails.mjs';
-import { hostAddress, Simulation } from '../../../support/simulator/simulation.mjs';
+import { mailServer } from '../../support/simulator/emails.mjs';
+import { hostAddress, Simulation } from '../../support/simulator/simulation.mjs';
 
 /** The middle of the first season, so that some matches are in the past and others are not. */
-const startDate = '2027-01-06T09:00Z';
+export const startDate = '2027-01-06T09:00Z';
 
 /** A cluster must serve requests again this long after a link has broken. */
 const failoverMs = 5000;
@@ -31,7 +31,7 @@ export class Servers {
   /** The node that gets the requests. */
   gateway = 1;
   /** @type {{node: number} | undefined} The node that a fault affects, until `repair`. */
-  fault;
+  #fault;
   #kind;
   #simulation;
   #running = new Map();
@@ -51,11 +51,12 @@ export class Servers {
   now = () => this.#simulation.now();
   pause = ms => this.#simulation.pause(ms);
   skip = ms => this.#simulation.skip(ms);
+  emails = () => this.#simulation.emails;
   settle = () => this.#simulation.settle();
   eventually = (isTrue, what) => this.#simulation.eventually(isTrue, what);
 
-  get emails() {
-    return this.#simulation.emails;
+  get isHealthy() {
+    return !this.#fault;
   }
 
   /** A path at which nothing exists yet. */
@@ -123,7 +124,8 @@ mail {
   }
 
   async #continueWith(fault, gateway) {
-    Object.assign(this, { fault, gateway });
+    this.#fault = fault;
+    this.gateway = gateway;
     await this.pause(failoverMs);
     await this.#untilReady(gateway, '/readyz');
   }
@@ -159,7 +161,8 @@ mail {
   /** Ends the fault. The node that it affected then gets the requests. */
   async repair() {
     for (const id of this.nodeIds) for (const other of this.#othersOf(id)) this.#simulation.setLink(id, other);
-    Object.assign(this, { gateway: this.fault.node, fault: undefined });
+    this.gateway = this.#fault.node;
+    this.#fault = undefined;
     await this.pause(failoverMs);
     await this.start();
   }
