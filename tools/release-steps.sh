@@ -11,7 +11,7 @@ for seed in 1 2 3; do
 done
 # Each part starts at a random seed, so the parts differ only in their comments.
 for number in {1..20}; do
-  part leagues "$build && tools/random-leagues.mjs --seeds 10 # part $number"
+  part leagues "$build && tools/random-leagues.mjs --seeds 50 # part $number"
 done
 part upgrade-0.2.0 "$build && old=\$(tools/build-release 2c41290) && tools/upgrade-trial \"\$old\""
 part upgrade-0.3.0 "$build && old=\$(tools/build-release 6b91ff90) && tools/upgrade-trial \"\$old\""
