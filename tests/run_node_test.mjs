@@ -22,8 +22,12 @@ if (missing) {
   console.log(`${test} ${isRequired ? 'cannot run' : 'is skipped'}: ${missing} is missing. ./test builds or installs it.`);
   process.exit(isRequired ? 1 : skipped);
 }
-const child = spawn(process.execPath, ['--test', path.join(here, test)], {
-  stdio: ['inherit', 'pipe', 'inherit'],
+// A test is too short to repay the optimisation of fetch's WebAssembly parser, and most of its
+// objects are short-lived.
+const options = ['--liftoff-only', '--min-semi-space-size=16'];
+// The file runs its own tests. `node --test` would only add a process that relays their results.
+const child = spawn(process.execPath, [...options, path.join(here, test)], {
+  stdio: ['ignore', 'pipe', 'inherit'],
   env: { ...process.env, TOUCHLINE_SOURCE_DIR: source, TOUCHLINE_BINARY_DIR: binary }
 });
 let report = '';

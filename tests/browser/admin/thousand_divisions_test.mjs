@@ -1,12 +1,11 @@
 // One league of 1,000 imported divisions, from its first import to its second season.
 import assert from 'node:assert/strict';
-import path from 'node:path';
 import { after, before, test } from 'node:test';
 import { isSanitized } from '../../support/build_settings.mjs';
 import { password } from '../../support/league/privacy_league.mjs';
 import { startServer } from '../../support/league/town_league.mjs';
 import { metricOf, postImport } from '../../support/league/import_requests.mjs';
-import { pictures, RealBrowser, sizes } from '../../support/browser/real_browser.mjs';
+import { leavePicture, RealBrowser, sizes } from '../../support/browser/real_browser.mjs';
 
 // A sanitized server cannot roll over 1,000 divisions before the page's requests time out.
 const count = Number(process.env.TOUCHLINE_DIVISIONS ?? (isSanitized ? 100 : 1000));
@@ -46,7 +45,7 @@ async function workOf(act) {
 async function show(address, name, selector) {
   await page.goto(`${front.base}/#/${address}`);
   await page.waitForSelector(selector);
-  await page.screenshot({ path: path.join(pictures, `thousand-${name}.png`), fullPage: true });
+  await leavePicture(page, `thousand-${name}`, { whole: true });
 }
 
 before(async () => {

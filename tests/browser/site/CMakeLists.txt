@@ -1,4 +1,5 @@
 # The site for supporters, clubs and referees.
+touchline_browser_test(axe_test axe_test.mjs)
 touchline_browser_test(due_page_test due_page_test.mjs)
 touchline_browser_test(every_page_test every_page_test.mjs)
 touchline_browser_test(forecast_page_test forecast_test.mjs)
