@@ -12,11 +12,30 @@ export function anyDate({ year, random }) {
 
 export const anyScore = ({ random }) => ({ home: random.below(5), away: random.below(4) });
 
-/** A random match that `fits`, as {key, match}. Each competition that has one is as likely, and the cup counts twice. */
+/** The numbers of the matches that a report, card, referee, fine, line-up or live score depends on. */
+function markedMatches({ now, records, season }, key) {
+  const { reports = [], sheets = [], appointments = [] } = now[key].desk;
+  const own = [...(records.fines?.fines ?? []), ...(records.lineUps ?? [])].filter(
+    x => x.key === key && x.season === season
+  );
+  const live = records.live.matches.filter(x => x.key === key).map(x => x.match);
+  return new Set([...reports, ...sheets, ...appointments, ...own, ...live].map(x => x.number));
+}
+
+/**
+ * A random match that `fits`, as {key, match}. Each competition that has one is as likely, and the cup counts twice.
+ * Features meet in matches that something depends on, so those and their competitions get more weight.
+ */
 export function anyMatch(league, fits, keys = [...league.competitions, cup]) {
-  const fitting = key => league.matches(key).filter(x => fits(x, key));
-  const key = league.random.pick(keys.filter(x => fitting(x).length > 0));
-  return { key, match: league.random.pick(fitting(key)) };
+  const weighted = key => {
+    const [all, marked] = [league.matches(key).filter(x => fits(x, key)), markedMatches(league, key)];
+    const preferred = all.filter(x => marked.has(x.number));
+    const copies = preferred.length > 0 ? Math.ceil(all.length / preferred.length) : 0;
+    return { key, matches: [...all, ...Array(copies).fill(preferred).flat()], weight: preferred.length > 0 ? 2 : 1 };
+  };
+  const choices = keys.map(weighted).filter(x => x.matches.length > 0);
+  const key = league.random.pick(choices.flatMap(x => Array(x.weight).fill(x.key)));
+  return { key, match: league.random.pick(choices.find(x => x.key === key).matches) };
 }
 
 export const playedMatch = (league, keys) => anyMatch(league, x => x.score, keys);
@@ -38,10 +57,13 @@ export const anyCompetition = league => league.random.pick(league.competitions.f
 
 export const identityOf = player => only(player, ['team', 'player', 'name']);
 
+/** A team's players, without any that were erased. */
+export const namedPlayers = (league, team) => league.players(team).filter(x => x.name.startsWith('Pat'));
+
 /** Up to three cards. Each team's first two players get them all, so that yellow cards add up. */
 export function anyCards(league, match) {
   const { random } = league;
-  const players = teamsOf(match).flatMap(x => league.players(x).slice(0, 2));
+  const players = teamsOf(match).flatMap(x => namedPlayers(league, x).slice(0, 2));
   const cardFor = x => ({ ...identityOf(x), kind: random.chance(0.65) ? 'YELLOW' : 'RED' });
   return random.sample(players, random.below(4)).map(cardFor);
 }

@@ -2,6 +2,7 @@
 import { firstTariff } from './actions/fines.mjs';
 import { joinedDivision } from './actions/joining.mjs';
 import { addTeam } from './actions/teams.mjs';
+import { identityOf } from './choices.mjs';
 import { secretary } from './client.mjs';
 import { leaguePath } from './league.mjs';
 import { timeZone } from './model/dates.mjs';
@@ -63,8 +64,25 @@ async function createLeague(league, key, settings, divisions) {
   for (const list of lists) {
     await client.must('POST', league.path(list.league, '/fixtures'), list);
     const desk = { cards: true, yellow_cards: 2, red_card_matches: 3, referees: true, line_ups: true, ...firstTariff };
-    await client.must('PATCH', league.path(list.league, '/desk'), { rules: desk });
+    await client.must('PATCH', league.path(list.league, '/desk'), {
+      rules: { ...desk, propose_fines: random.chance(0.2) }
+    });
   }
+}
+
+/** A long suspension shows every match that counts towards it. */
+async function suspendPlayers(league) {
+  const { client, divisions, now, path, year } = league;
+  for (const key of divisions)
+    for (const team of now.lists[key].slice(0, 2)) {
+      const suspension = {
+        ...identityOf(league.players(team).at(-1)),
+        matches: 30,
+        date: `${year}-09-01`,
+        reason: 'Assault'
+      };
+      await client.must('POST', path(key, '/suspensions'), suspension);
+    }
 }
 
 /**
@@ -79,5 +97,7 @@ export async function setUp(league, layout) {
   await createLeague(league, 'vale', settings, layout === 'joined' ? divisions.slice(0, 2) : divisions);
   if (layout === 'joined')
     await createLeague(league, 'dale', { name: 'Dale League' }, [{ league: joinedDivision, name: 'Dale', tier: 1 }]);
+  await league.read();
+  await suspendPlayers(league);
   await league.read();
 }

@@ -1,5 +1,5 @@
 // What clubs do with their own accounts: reports, confirmations, line-ups and requests to rearrange.
-import { anyDate, anyMatch, anyScore, scheduledMatch } from '../choices.mjs';
+import { anyDate, anyMatch, anyScore, namedPlayers, scheduledMatch } from '../choices.mjs';
 import { invariant } from '../findings.mjs';
 import { cup } from '../league.mjs';
 import { teamsOf } from '../model/matches.mjs';
@@ -76,12 +76,14 @@ async function reportForOpponents(league) {
 async function submitLineUp(league) {
   const keys = league.random.chance(0.7) ? [cup] : league.divisions;
   const { key, match } = anyMatch(league, x => x.state !== 'VOID', keys);
-  const team = league.random.pick(teamsOf(match).filter(x => x in league.now.teams && league.players(x).length > 0));
-  const players = league.players(team).map(x => only(x, ['player', 'name']));
+  const team = league.random.pick(teamsOf(match).filter(x => namedPlayers(league, x).length > 0));
+  const players = namedPlayers(league, team).map(x => only(x, ['player', 'name']));
   const { ok, json } = await sendFor(league, team, key, '/line-ups', { number: match.number, players });
   const keysOf = list => list.map(x => x.player);
-  if (ok) league.expect(doesWhatItSays, differences(keysOf(players), keysOf(json.players)));
-  return ok;
+  if (!ok) return false;
+  league.expect(doesWhatItSays, differences(keysOf(players), keysOf(json.players)));
+  (league.records.lineUps ??= []).push({ key, season: league.season, number: match.number });
+  return true;
 }
 
 async function requestNewDate(league) {

@@ -1,5 +1,5 @@
 // Cards and suspensions.
-import { anyCards, anyCompetition, anyMatch, identityOf, playedMatch } from '../choices.mjs';
+import { anyCards, anyCompetition, anyMatch, identityOf, namedPlayers, playedMatch } from '../choices.mjs';
 import { invariant } from '../findings.mjs';
 import { isLeagueMatch } from '../model/matches.mjs';
 import { differences } from '../model/values.mjs';
@@ -75,8 +75,8 @@ async function awardDuringSuspension(league) {
     x => x.state === 'SCHEDULED' && x.date > league.today && isLeagueMatch(x),
     league.divisions
   );
-  const isFree = x => x.name.startsWith('Pat') && suspensionsOf(league, x).length === 0;
-  const player = random.pick(league.players(chosen.match.home).filter(isFree));
+  const isFree = x => suspensionsOf(league, x).length === 0;
+  const player = random.pick(namedPlayers(league, chosen.match.home).filter(isFree));
   const [serves, isConceded] = [random.chance(0.3), random.chance(0.7)];
   await league.sendValid('PATCH', league.path(chosen.key, '/desk'), { rules: { conceded_walkovers_serve: serves } });
   if (!(await suspend(league, player, 30))) return false;
@@ -95,7 +95,7 @@ export const actions = {
   'suspend a player': {
     weight: 4,
     beforeSeason: true,
-    run: league => suspend(league, league.random.pick(league.players()), league.random.pick([2, 30]))
+    run: league => suspend(league, league.random.pick(namedPlayers(league)), league.random.pick([2, 30]))
   },
   "award a suspended player's match": { weight: 2, isCompound: true, run: awardDuringSuspension }
 };

@@ -170,7 +170,11 @@ export async function enteredPlacements(league) {
   return placements.map(x => only(x, ['from_league', 'team', 'name', 'to_league']));
 }
 
-export const hasEntries = league => formsOfSeason(league).length > 0;
+/** Whether this season's forms decide a placement, whatever an earlier rollover did with its team. */
+export function isEntered(league, { team, name }) {
+  const nameOf = x => league.now.teams[x.team]?.name;
+  return formsOfSeason(league).some(x => team in x.answers || (!team && x.applications.some(y => nameOf(y) === name)));
+}
 
 const task = (weight, run) => ({ weight, afterSeason: true, isCompound: true, run });
 

@@ -1,5 +1,5 @@
 // Transfers and erasures.
-import { anyTeam } from '../choices.mjs';
+import { anyTeam, namedPlayers } from '../choices.mjs';
 import { invariant } from '../findings.mjs';
 import { leaguePath } from '../league.mjs';
 import { differences, without } from '../model/values.mjs';
@@ -22,7 +22,7 @@ async function transfer(league) {
 }
 
 async function erase(league) {
-  const { player, name } = league.random.pick(league.players().filter(x => x.name.startsWith('Pat')));
+  const { player, name } = league.random.pick(namedPlayers(league));
   const tables = () => league.divisions.map(key => league.now[key].table);
   const [before, path] = [tables(), `${leaguePath}/people/${player}/erasure`];
   if (!(await league.send('POST', path, { confirm: player })).ok) return false;

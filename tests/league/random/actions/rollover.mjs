@@ -9,7 +9,7 @@ import { differences, indexed, only, unless, without } from '../model/values.mjs
 import { NothingToChoose } from '../random.mjs';
 import { saveCalendar } from '../set_up.mjs';
 import { suspendedPlayers, suspensions } from './discipline.mjs';
-import { enteredPlacements, hasEntries } from './entries.mjs';
+import { enteredPlacements, isEntered } from './entries.mjs';
 import { joinedDivision } from './joining.mjs';
 import { matchesOf, sharedPlayOff } from './play_offs.mjs';
 
@@ -181,9 +181,9 @@ async function checkUndone(league, removedPaths) {
     ...differences(Array(removedPaths.length).fill(404), await statuses(), [], 'new season')
   ]);
   const choices = await league.client.must('GET', league.seasonPath('/rollover/choices'));
-  const given = choices.placements.map((x, i) => only(x, Object.keys(placements[i] ?? x)));
-  // Entry forms come before what is remembered, and are checked before the first attempt.
-  if (!hasEntries(league)) league.expect(placingsAreRemembered, differences(placements, given));
+  const [wanted, remembered] = [placements, choices.placements].map(all => all.filter(x => !isEntered(league, x)));
+  const given = remembered.map((x, i) => only(x, Object.keys(wanted[i] ?? x)));
+  league.expect(placingsAreRemembered, differences(wanted, given));
 }
 
 async function undoRollover(league) {

@@ -53,20 +53,20 @@ export function wrongMeetings(list, fewest = usualMeetings(list)) {
   const playing = playingTeams(list);
   const isVoidFor = (x, ...causes) => x.state === 'VOID' && causes.includes(x.cause);
   const judge = pair => {
-    const matches = list.fixtures.filter(x => isLeagueMatch(x) && pairKey(teamsOf(x)) === pairKey(pair));
+    const matches = list.fixtures.filter(x => isLeagueMatch(x) && pair.includes(x.home) && pair.includes(x.away));
     const canRestore = matches.some(x => isVoidFor(x, 'FEWER_MEETINGS'));
     const [least, most] = [canRestore ? usualMeetings(list) : fewest, usualMeetings(list)].map(
       x => x + meetingsAfterSplit(list, pair)
     );
     const live = matches.filter(x => x.state !== 'VOID').length;
     const calledOff = matches.filter(x => isVoidFor(x, 'NO_CAUSE', 'SEASON_ENDED')).length;
-    const text = `${pairKey(pair)} should meet ${most} times: ${matches.map(describe).join('; ')}`;
-    return { pair, text, tooFew: live + calledOff < least, tooMany: live > most };
+    const tooFew = live + calledOff < least;
+    if (!tooFew && live <= most) return [];
+    return { pair, tooFew, text: `${pairKey(pair)} should meet ${most} times: ${matches.map(describe).join('; ')}` };
   };
   return pairsOf(activeTeams(list))
     .filter(pair => pair.some(team => playing.includes(team)))
-    .map(judge)
-    .filter(x => x.tooFew || x.tooMany);
+    .flatMap(judge);
 }
 
 /** The matches that count, in a form that does not depend on keys or numbers. */

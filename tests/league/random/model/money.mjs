@@ -63,18 +63,32 @@ export function fineFaults(statements, fines) {
   );
 }
 
+const listedTeams = books => books.flatMap(x => x.clubs.flatMap(club => club.teams));
+
+/** A team that has left without any entries is no longer listed, so its key cannot be matched to its name. */
+const proposalText = (amount, team) => `${amount} for ${team?.name ?? 'a former team'}`;
+
 /** A list of proposals names a fine only by its team's name and its amount. `books` are answers of money.balances. */
 export function describeProposal(books, { team, amount }) {
-  const name = books.flatMap(x => x.clubs.flatMap(club => club.teams)).find(x => x.team === team)?.name;
-  return `${amount} for ${name}`;
+  return proposalText(
+    amount,
+    listedTeams(books).find(x => x.team === team)
+  );
 }
 
-export const describeListed = ({ name, amount }) => `${amount.minor_units} for ${name}`;
+export function describeListed(books, { name, amount }) {
+  return proposalText(
+    amount.minor_units,
+    listedTeams(books).find(x => x.name === name)
+  );
+}
+
+export const listedProposals = books => books.flatMap(x => x.proposed).map(x => describeListed(books, x));
 
 export function proposalFaults(books, fines) {
   return listDifferences(
     fines.filter(x => x.state === 'PROPOSED').map(x => describeProposal(books, x)),
-    books.flatMap(x => x.proposed.map(describeListed))
+    listedProposals(books)
   );
 }
 

@@ -1,6 +1,6 @@
 // What an undo must restore, in a form in which each difference names one report, suspension, debt or other item.
 import { tariffOf } from './fines.mjs';
-import { describeListed } from './money.mjs';
+import { listedProposals } from './money.mjs';
 import { indexed, only } from './values.mjs';
 
 const keyed = (items, keyOf) => Object.fromEntries((items ?? []).map(x => [keyOf(x), x]));
@@ -12,7 +12,7 @@ export function debtsOf(money) {
   const books = Object.entries(money);
   const clubs = books.flatMap(([pyramid, x]) => x.clubs.map(club => ({ ...club, id: `${pyramid} ${club.team}` })));
   const proposed = {};
-  for (const x of books.flatMap(([, book]) => book.proposed.map(describeListed))) proposed[x] = (proposed[x] ?? 0) + 1;
+  for (const x of listedProposals(Object.values(money))) proposed[x] = (proposed[x] ?? 0) + 1;
   const owing = clubs.filter(x => Number(x.balance) !== 0);
   return { clubs: indexed(owing, 'id', x => only(x, ['balance', 'overdue', 'due'])), proposed };
 }
