@@ -4,8 +4,9 @@ touchline_library(simulation HEADERS actor LEVEL warm EXCEPT "^(guest|kit|life|w
 
 # What the processes of a `world` preload. It replaces functions of the C library, so it must work without a sanitizer's runtime and
 # with any program's C++ library.
-add_library(touchline_guest MODULE guest/channel.cpp guest/descriptor.cpp guest/machine.cpp guest/notifications.cpp
-  guest/polling.cpp guest/scheduler.cpp guest/socket_calls.cpp guest/stream.cpp guest/thread_calls.cpp guest/turns.cpp)
+add_library(touchline_guest MODULE guest/channel.cpp guest/cycle_counter.cpp guest/descriptor.cpp guest/machine.cpp
+  guest/notifications.cpp guest/polling.cpp guest/scheduler.cpp guest/socket_calls.cpp guest/stream.cpp guest/thread_calls.cpp
+  guest/turns.cpp)
 touchline_joined(touchline_guest)
 target_include_directories(touchline_guest PRIVATE ${PROJECT_SOURCE_DIR} ${sodium_INCLUDE_DIRS})
 target_compile_options(touchline_guest PRIVATE -O2 -U_FORTIFY_SOURCE -fno-sanitize=all -fno-exceptions -fno-threadsafe-statics

@@ -1,12 +1,11 @@
 #include "nodes/simulation/guest/machine.hpp"
 
 #include "nodes/simulation/dice.hpp"
+#include "nodes/simulation/guest/call_filter.hpp"
 #include "nodes/simulation/guest/real_calls.hpp"
 #include "nodes/simulation/guest/scheduler.hpp"
 
 #include <fcntl.h>
-#include <linux/filter.h>
-#include <linux/seccomp.h>
 #include <sched.h>
 #include <sodium.h>
 #include <sys/prctl.h>
@@ -19,7 +18,6 @@
 #include <csignal>
 #include <cstdio>
 #include <cstring>
-#include <vector>
 
 namespace touchline::guest {
 
@@ -46,19 +44,6 @@ uint64_t quick_salt_end(const void* salt) {
   return simulated::dice{first_half}.next();
 }
 
-void deny_system_calls() {
-  std::vector<sock_filter> filter{{BPF_LD | BPF_W | BPF_ABS, 0, 0, offsetof(seccomp_data, nr)}};
-  for (const auto call : {SYS_socket, SYS_connect, SYS_execve}) {
-    filter.push_back({BPF_JMP | BPF_JEQ | BPF_K, 0, 1, static_cast<uint32_t>(call)});
-    filter.push_back({BPF_RET | BPF_K, 0, 0, SECCOMP_RET_ERRNO | EPERM});
-  }
-  filter.push_back({BPF_RET | BPF_K, 0, 0, SECCOMP_RET_ALLOW});
-  const sock_fprog program{static_cast<unsigned short>(filter.size()), filter.data()};
-  // Where the kernel has no such filters, the replaced functions still reach no real socket.
-  ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
-  ::prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program);
-}
-
 /// A killed process loses nothing that it has written, so only the delay of a sync is simulated.
 int simulate_sync() {
   sleep_until(now_ns() + (disk_dice.between(min_sync_us, max_sync_us) * ns_per_us));
@@ -74,7 +59,7 @@ void start_machine(int process_id, uint64_t seed, bool has_quick_passwords) {
   entropy_dice = simulated::dice{seed};
   disk_dice = simulated::dice{entropy_dice.next()};
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-  deny_system_calls();
+  simulated::refuse_system_calls({SYS_execve, SYS_execveat});
 }
 
 void fill_randomly(void* buffer, size_t size) {
@@ -118,6 +103,11 @@ TOUCHLINE_REPLACE(time_t, time, time_t* out) {
   if (out)
     *out = now.tv_sec;
   return now.tv_sec;
+}
+
+TOUCHLINE_REPLACE(int, timespec_get, timespec* out, int base) {
+  simulated_clock_gettime(CLOCK_REALTIME, out);
+  return base;
 }
 
 TOUCHLINE_REPLACE(clock_t, clock, void) {

@@ -6,7 +6,7 @@
 
 namespace touchline::guest {
 
-/// Also makes the kernel refuse real sockets and other programs, whatever way they are asked for.
+/// Also makes the kernel refuse to run other programs.
 void start_machine(int process_id, uint64_t seed, bool has_quick_passwords);
 
 /// These bytes can be predicted from the seed.

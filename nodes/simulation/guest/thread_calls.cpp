@@ -252,4 +252,25 @@ TOUCHLINE_REPLACE(int, sched_yield, void) {
   return 0;
 }
 
+// -- waits that would stop the whole simulation ---------------------------------------------------
+
+#define TOUCHLINE_REFUSE(name)                                                                     \
+  TOUCHLINE_REPLACE(int, name, void) {                                                             \
+    unsupported(#name);                                                                            \
+  }
+
+TOUCHLINE_REFUSE(epoll_pwait)
+TOUCHLINE_REFUSE(pause)
+TOUCHLINE_REFUSE(pselect)
+TOUCHLINE_REFUSE(pthread_barrier_wait)
+TOUCHLINE_REFUSE(pthread_rwlock_clockrdlock)
+TOUCHLINE_REFUSE(pthread_rwlock_clockwrlock)
+TOUCHLINE_REFUSE(pthread_rwlock_timedrdlock)
+TOUCHLINE_REFUSE(pthread_rwlock_timedwrlock)
+TOUCHLINE_REFUSE(select)
+TOUCHLINE_REFUSE(sem_clockwait)
+TOUCHLINE_REFUSE(sem_timedwait)
+TOUCHLINE_REFUSE(sigwait)
+TOUCHLINE_REFUSE(sigwaitinfo)
+
 } // namespace touchline::guest

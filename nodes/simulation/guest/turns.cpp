@@ -1,5 +1,6 @@
 // The start of a simulated process, and what it does when all its threads wait.
 #include "nodes/simulation/guest/channel.hpp"
+#include "nodes/simulation/guest/cycle_counter.hpp"
 #include "nodes/simulation/guest/machine.hpp"
 #include "nodes/simulation/guest/notifications.hpp"
 #include "nodes/simulation/guest/real_calls.hpp"
@@ -62,6 +63,7 @@ void pass_time(int64_t deadline_ns) {
   const auto start = receive().head;
   const auto seed = static_cast<uint64_t>(start.second);
   start_machine(static_cast<int>(start.first), seed, start.third != 0);
+  replace_cycle_counter();
   start_scheduler(~seed, pass_time);
   await_resume();
 }

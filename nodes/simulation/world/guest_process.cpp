@@ -1,5 +1,6 @@
 #include "nodes/simulation/world/guest_process.hpp"
 
+#include "nodes/simulation/guest/call_filter.hpp"
 #include "nodes/simulation/world/program_words.hpp"
 
 #include <fcntl.h>
@@ -14,6 +15,7 @@
 #include <csignal>
 #include <cstdlib>
 #include <system_error>
+#include <thread>
 #include <tuple>
 
 namespace touchline::simulated {
@@ -73,13 +75,18 @@ pid_t spawn_guest(const process_options& options, const std::filesystem::path& f
   posix_spawnattr_setflags(&attributes,
                            POSIX_SPAWN_SETSID | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
   auto variables = environment_of(options);
-  // Addresses can decide the order of a hash table. Some containers refuse this.
-  const auto persona = ::personality(ADDR_NO_RANDOMIZE);
   pid_t child = 0;
-  const auto error = ::posix_spawn(&child, words[0].c_str(), &actions, &attributes,
-                                   pointers_to(words).data(), pointers_to(variables).data());
-  if (persona >= 0)
-    ::personality(static_cast<unsigned long>(persona));
+  int error = 0;
+  // The process inherits both restrictions from a thread, which cannot get rid of them again.
+  std::thread{[&] {
+    // Addresses can decide the order of a hash table. Some containers refuse this.
+    ::personality(ADDR_NO_RANDOMIZE);
+    // Even a program that ignored the library would then reach nobody.
+    error = refuse_system_calls({SYS_socket, SYS_connect})
+              ? ::posix_spawn(&child, words[0].c_str(), &actions, &attributes,
+                              pointers_to(words).data(), pointers_to(variables).data())
+              : errno;
+  }}.join();
   posix_spawnattr_destroy(&attributes);
   posix_spawn_file_actions_destroy(&actions);
   if (error != 0)

@@ -19,6 +19,17 @@ constexpr int64_t gather_us = 200;
 
 constexpr size_t max_request_bytes = size_t{1} << 30U;
 
+/// A century, which keeps nanoseconds within 64 bits.
+constexpr int64_t max_shift_ms = int64_t{100} * 365 * 86'400'000;
+
+int64_t number_in(const nlohmann::json& request, const char* name, int64_t least,
+                  int64_t most = max_shift_ms * 1'000) {
+  const auto found = request.value(name, int64_t{0});
+  if (found < least || found > most)
+    throw std::invalid_argument{fmt::format(R"("{}" must be from {} to {})", name, least, most)};
+  return found;
+}
+
 std::vector<mail_refusal> refusals_in(const nlohmann::json& request) {
   std::vector<mail_refusal> out;
   for (const auto& x : request.value("refusals", nlohmann::json::array()))
@@ -33,7 +44,7 @@ public:
   void follow(const nlohmann::json& request, std::string bytes) {
     const auto& verb = request.at("do").get_ref<const std::string&>();
     const auto number = [&request](const char* name) { return request.at(name).get<uint32_t>(); };
-    const auto amount = [&request](const char* name) { return request.value(name, int64_t{0}); };
+    const auto amount = [&request](const char* name) { return number_in(request, name, 0); };
     const auto port = [&request] { return request.at("port").get<uint16_t>(); };
     if (verb == "send")
       world_.send(number("id"), bytes);
@@ -56,7 +67,7 @@ public:
         number("from"), number("to"),
         {request.value("broken", false), amount("delay_us"), amount("bits_per_second")});
     else if (verb == "clock")
-      world_.shift_clock(number("host"), amount("ms"));
+      world_.shift_clock(number("host"), number_in(request, "ms", -max_shift_ms, max_shift_ms));
     else if (verb == "wait")
       world_.after(amount("us"), [this, id = number("id")] { tell("done", id); });
     else if (verb == "skip")
@@ -64,7 +75,7 @@ public:
     else if (verb == "settle")
       world_.when_settled(
         [this, id = number("id")](bool is_quiet) { tell(is_quiet ? "done" : "busy", id); },
-        request.value("us", default_quiet_us));
+        request.contains("us") ? amount("us") : default_quiet_us);
     else
       throw std::invalid_argument{"There is no request \"" + verb + '"'};
   }
