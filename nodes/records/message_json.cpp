@@ -3,14 +3,29 @@
 #include "messages/runtime/payload.hpp"
 #include "messages/runtime/redact.hpp"
 #include "messages/runtime/workflows.hpp"
+#include "touchline/detail/entity_adapter.hpp"
 
 #include <google/protobuf/util/json_util.h>
+#include <google/protobuf/util/type_resolver_util.h>
 
 namespace touchline::nodes {
 
 using nlohmann::json;
 
 namespace {
+
+/// Protobuf's own function prints a map in another order each time, which would change an ETag.
+bool print_stable_json(const google::protobuf::Message& message,
+                       const google::protobuf::util::JsonPrintOptions& options, std::string& out) {
+  const auto& type = *message.GetDescriptor();
+  const std::unique_ptr<google::protobuf::util::TypeResolver> types{
+    google::protobuf::util::NewTypeResolverForDescriptorPool("type.googleapis.com",
+                                                             type.file()->pool())};
+  return google::protobuf::util::BinaryToJsonString(
+           types.get(), "type.googleapis.com/" + std::string{type.full_name()},
+           stable_bytes(message), &out, options)
+    .ok();
+}
 
 bool has_payloads(const google::protobuf::Message& message) {
   const auto* file = message.GetDescriptor()->file();
@@ -49,9 +64,7 @@ json to_json(const google::protobuf::Message& message) {
   google::protobuf::util::JsonPrintOptions options;
   options.preserve_proto_field_names = true;
   std::string out;
-  auto done
-    = google::protobuf::util::MessageToJsonString(*redacted(message).message, &out, options);
-  if (!done.ok())
+  if (!print_stable_json(*redacted(message).message, options, out))
     return json::object();
   auto shown = json::parse(out);
   if (has_payloads(message))
@@ -70,9 +83,8 @@ std::string message_json(const google::protobuf::Message& message) {
   options.always_print_primitive_fields = true;
 #endif
   std::string out;
-  auto print = [&](const google::protobuf::Message& x) {
-    return google::protobuf::util::MessageToJsonString(x, &out, options).ok();
-  };
+  auto print
+    = [&](const google::protobuf::Message& x) { return print_stable_json(x, options, out); };
   auto done = may_hold_secrets(*message.GetDescriptor()) ? print(*redacted(message).message)
                                                          : print(message);
   return done ? out : "{}";

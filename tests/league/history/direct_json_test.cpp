@@ -5,6 +5,7 @@
 #include "messages/league/administration/history.pb.h"
 #include "messages/league/administration/leagues.pb.h"
 #include "messages/league/administration/undo.pb.h"
+#include "messages/league/matches/schedules.pb.h"
 #include "nodes/records/direct_json.hpp"
 #include "nodes/records/message_json.hpp"
 
@@ -84,4 +85,15 @@ BOOST_AUTO_TEST_CASE(direct_json_gives_the_same_value_as_protobuf) {
                      == nlohmann::json::parse(nodes::message_json(*x)).dump(),
                    x->GetTypeName() << " at depth " << depth);
       }
+}
+
+BOOST_AUTO_TEST_CASE(a_map_is_written_in_the_order_of_its_keys) {
+  LeagueSeason::Entry entry;
+  std::string expected;
+  for (const char name : std::string{"abcdefghijkl"}) {
+    (*entry.mutable_home_grounds())[{name}] = "park";
+    expected.append(expected.empty() ? "{\"" : ",\"").append(1, name).append(R"(":"park")");
+  }
+  const auto written = nodes::message_json(entry);
+  BOOST_TEST(written.find(expected) != std::string::npos, written);
 }
