@@ -27,6 +27,12 @@ namespace touchline::nodes {
 
 namespace {
 
+/// An approval's changes are listed like those from outside. Once its application has expired, a
+/// league's file no longer tells them apart.
+bool is_from_approval(const Record& record) {
+  return record.cause().from().starts_with("entry/");
+}
+
 // -- teams and their rules ------------------------------------------------------------------------
 
 LeagueRules comparable_rules(LeagueRules rules) {
@@ -71,13 +77,14 @@ private:
       const auto after = history_copy(team);
       const auto before = std::exchange(known_[entry.team()], after);
       (*names_)[entry.team()] = entry.name();
-      note(
-        {HistoryEntry::TEAM, before, after, entry.team()},
-        {.league = entry.league(), .is_shown = is_from_outside(), .is_tracked = before != nullptr},
-        compared_as<TeamUpdate>([](TeamUpdate x) {
-          x.clear_league();
-          return x;
-        }));
+      note({HistoryEntry::TEAM, before, after, entry.team()},
+           {.league = entry.league(),
+            .is_shown = is_from_outside() || is_from_approval(record()),
+            .is_tracked = before != nullptr},
+           compared_as<TeamUpdate>([](TeamUpdate x) {
+             x.clear_league();
+             return x;
+           }));
     }
     if (event.has_configured())
       note(
@@ -378,7 +385,8 @@ private:
       const auto before = std::exchange(rights_, history_copy(shown));
       // Records name an account for good, so the undo of a new one suspends it.
       shown.set_suspended(true);
-      note({HistoryEntry::ACCOUNT, before, rights_, {}, account()}, {.is_shown = is_from_outside()},
+      note({HistoryEntry::ACCOUNT, before, rights_, {}, account()},
+           {.is_shown = is_from_outside() || is_from_approval(record())},
            [&shown](const history_value& x) { return x ? value_of(x) : content_hash(0, shown); });
     }
     if (event.has_invited() && record().cause().message() == number_of<AccountInvite>)

@@ -53,6 +53,9 @@ test('an approval creates the club, team, invitation and fee, or nothing', async
   await x.emailTo(x.mailOf('Elm'), /approved.*£120\.00/u);
   await x.emailTo(x.mailOf('Elm'), /#\/invitation\//u);
   assert.deepEqual([await clubsOf(x), await debtsOf(x)], [['Elm FC: elm (1)'], ['Elm FC 12000']]);
+  const { entries } = await x.must('GET', `/seasons/${last}/history?kinds=TEAM,ACCOUNT&limit=2`);
+  const texts = entries.map(y => y.text);
+  assert.deepEqual(texts, ['The account of Pat Applicant was created', 'The team Elm was added']);
 
   const second = await x.enter('Elm B', { club_name: 'Elm FC', mail: x.mailOf('Elm') });
   assert.deepEqual((await x.must('GET', '/entries')).applications[1].clubs, ['elm-fc']);
