@@ -16,6 +16,9 @@ done
 part upgrade-0.2.0 "$build && old=\$(tools/build-release 2c41290) && tools/upgrade-trial \"\$old\""
 part upgrade-0.3.0 "$build && old=\$(tools/build-release 6b91ff90) && tools/upgrade-trial \"\$old\""
 part upgrade-0.4.0 "$build && old=\$(tools/build-release 89018977) && tools/upgrade-trial \"\$old\""
+part upgrade-0.4.0 "setup/build release league_cluster_trial_test && old=\$(tools/build-release 89018977) && TOUCHLINE_EARLIER_PROGRAM=\"\$old\" TOUCHLINE_TRIAL_SEEDS=20 build/tests/league_cluster_trial_test"
+part trials 'setup/build release league_cluster_trial_test && TOUCHLINE_TRIAL_SEEDS=50 build/tests/league_cluster_trial_test'
+part trials "setup/build release booking_cluster_test && build/booking_cluster_test build/booking build/booking_next_release 100 \$SRANDOM"
 part kubernetes "$build && tools/kubernetes-trial"
 part artefacts "$build && tools/release-trial hosts"
 part artefacts 'tools/release-trial bytes'

@@ -52,7 +52,7 @@ void process_cluster::write_configuration() const {
   for (const auto id : members())
     nodes += fmt::format("    {{id = {}, host = \"{}\", port = {}, data-directory = \"{}\", "
                          "roles = [\"data\", \"front\"]}},\n",
-                         id, host_address(id), peer_port, directory_name(id));
+                         id, host_address(id), plan_.port, directory_name(id));
   auto text = plan_.settings;
   add_to_section(text, "front", fmt::format("  listen = \"127.0.1.{{id}}:{}\"\n", gateway_port));
   add_to_section(text, "cluster",
@@ -168,7 +168,8 @@ void process_cluster::start(uint32_t node, const std::filesystem::path& program)
     x.program = program;
   std::vector<std::string> words{"node", "--config", cluster_file, "--id", std::to_string(node)};
   if (const auto others = running(); x.joins && !others.empty())
-    words.insert(words.end(), {"--join", fmt::format("{}:{}", host_address(others[0]), peer_port)});
+    words.insert(words.end(),
+                 {"--join", fmt::format("{}:{}", host_address(others[0]), plan_.port)});
   x.process = world_.spawn({x.program, std::move(words), node, plan_.environment});
 }
 
@@ -259,7 +260,8 @@ std::optional<http_text> process_cluster::request(uint32_t node, http_text messa
 }
 
 command_result process_cluster::restore(const std::filesystem::path& backup,
-                                        std::vector<std::string> words) {
+                                        std::vector<std::string> words,
+                                        const std::filesystem::path& program) {
   const auto first = members().at(0);
   for (auto& [id, x] : members_) {
     kill(id);
@@ -270,7 +272,7 @@ command_result process_cluster::restore(const std::filesystem::path& backup,
         std::filesystem::remove_all(file.path());
   }
   words.insert(words.begin(), {"restore", backup.string(), "--node", std::to_string(first)});
-  return run(first, std::move(words));
+  return run(first, std::move(words), {}, program);
 }
 
 } // namespace touchline::simulated

@@ -31,6 +31,8 @@ struct cluster_plan {
   /// For nodes and commands.
   std::map<std::string, std::string> environment = {};
   std::string name = "simulated";
+  /// At which every node listens for other nodes and for commands.
+  uint16_t port = peer_port;
 };
 
 struct command_result {
@@ -111,8 +113,9 @@ public:
                                    int64_t limit_us = node_timeout_us);
 
   /// Kills all nodes, deletes their data except for the first member's identity.key, and runs
-  /// `restore BACKUP WORDS` for that member. Starts no node.
-  command_result restore(const std::filesystem::path& backup, std::vector<std::string> words = {});
+  /// `restore BACKUP WORDS` for that member, with its program or `program`. Starts no node.
+  command_result restore(const std::filesystem::path& backup, std::vector<std::string> words = {},
+                         const std::filesystem::path& program = {});
 
 private:
   struct member {

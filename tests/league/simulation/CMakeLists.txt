@@ -13,3 +13,7 @@ touchline_tests(simulated_league_tests
   LINKS touchline_installed_league touchline_real_cluster
   NEEDS touchline
   TIMEOUT 600)
+
+# The program itself in the test kit's trial.
+touchline_test(league_cluster_trial_test SOURCES cluster_trial_test.cpp LINKS Touchline::testing nlohmann_json::nlohmann_json LABELS league)
+add_dependencies(league_cluster_trial_test touchline)

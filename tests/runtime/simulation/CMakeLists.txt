@@ -14,3 +14,13 @@ touchline_test(broken_link_simulation_test SOURCES broken_link_simulation_test.c
 # The test kit, with an application of its own.
 touchline_test(kit_test SOURCES kit_test.cpp LINKS kit_messages touchline_testing)
 touchline_test(kit_workflows_test SOURCES kit_workflows_test.cpp LINKS booking_application touchline_testing)
+
+# The kit's clusters of whole programs.
+touchline_test(cluster_testing_test SOURCES cluster_testing_test.cpp LINKS Touchline::testing)
+add_dependencies(cluster_testing_test booking booking_next_release)
+
+# The whole-program simulator.
+add_executable(awkward_program awkward_program.cpp)
+set_target_properties(awkward_program PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+target_link_libraries(awkward_program PRIVATE touchline_warnings Threads::Threads)
+touchline_node_test(simulator_test simulator_test.mjs NEEDS tests/awkward_program)
