@@ -45,8 +45,6 @@ export class League {
   irregular = new Set();
   /** The lowest number of meetings that each division's rules have had, by the season's address. */
   fewestMeetings = new Map();
-  /** The matches that have had a card, each as its season's address and its number. */
-  withCards = new Set();
   /** The fees, payments and refunds so far, each as a team and the amount that it adds to its debt. */
   booked = [];
   /** The balances of the teams' ledgers, in the same form. They are not in `now`, because an undo leaves them. */
@@ -66,10 +64,6 @@ export class League {
     this.server = server;
     this.client = new Client(server);
     this.coverage = coverage;
-  }
-
-  get treasurer() {
-    return this.random;
   }
 
   /** The server's time. */

@@ -1,7 +1,7 @@
 // Chooses the steps of a seed: two seasons of random actions, bursts of rulings on one match, and faults.
 import { actions } from './actions/all.mjs';
 import { cup } from './league.mjs';
-import { isOpen, teamsOf } from './model/matches.mjs';
+import { involves, isOpen, teamsOf } from './model/matches.mjs';
 import { Random } from './random.mjs';
 
 /** A step tries further actions while they find nothing to act on. */
@@ -57,8 +57,8 @@ export class Plan {
   }
 
   /** @returns {Promise<boolean | undefined>} Whether it was accepted, or nothing if it found nothing to act on. */
-  async #step(action, prefers) {
-    const undo = !actions[action].isCompound && this.#random.chance(0.3);
+  async #step(action, { prefers, undoChance = 0.3 } = {}) {
+    const undo = !actions[action].isCompound && this.#random.chance(undoChance);
     const isAccepted = await this.#run.step({ number: this.#number + 1, action, undo }, prefers);
     this.#number = this.#run.steps.at(-1)?.number ?? 0;
     const misses = this.#misses.get(action);
@@ -68,12 +68,12 @@ export class Plan {
   }
 
   /** Plays the first of `names` that finds something to act on. */
-  async #firstOf(names, prefers) {
-    for (const name of names) if ((await this.#step(name, prefers)) !== undefined) return;
+  async #firstOf(names, options) {
+    for (const name of names) if ((await this.#step(name, options)) !== undefined) return;
   }
 
-  #oneOf(weights, prefers) {
-    return this.#firstOf(new Set(this.#random.sample(weighted(weights), maxChoices)), prefers);
+  #oneOf(weights, options) {
+    return this.#firstOf(new Set(this.#random.sample(weighted(weights), maxChoices)), options);
   }
 
   /** Every second step tries the actions that have not been accepted yet, starting with those that are seldom possible. */
@@ -96,15 +96,18 @@ export class Plan {
     const keys = league.competitions.filter(x => league.matches(x).some(isOpen));
     if (keys.length === 0) return;
     const key = random.pick(keys.includes(cup) ? [...keys, cup] : keys);
-    const match = random.pick(league.matches(key).filter(isOpen));
+    let match = random.pick(league.matches(key).filter(isOpen));
     const isMatch = x => x.number === match.number && x.home === match.home;
     const prefers = x => x === key || x === match.home || isMatch(x) || teamsOf(match).includes(x.team);
     const earlier = new Set((await league.history(20)).map(x => x.id));
-    for (let i = rulingsInBurst + random.below(2); i > 0; --i) {
-      const rulings = league.match(key, match.number)?.score ? rulingsOnResult : rulingsOnOpenMatch;
-      await this.#oneOf(rulings, prefers);
+    for (let i = rulingsInBurst + random.below(3); i > 0; --i) {
+      // The last ruling meets the most tangled state, so its undo is always checked.
+      await this.#oneOf(match.score ? rulingsOnResult : rulingsOnOpenMatch, { prefers, undoChance: i > 1 ? 0.2 : 1 });
+      // A ruling can remove the match, such as a second leg.
+      match = league.match(key, match.number) ?? league.matches(key).findLast(x => involves(x, match.home)) ?? match;
     }
-    for (const name of random.sample(undos, 2 + random.below(2))) await this.#step(name, x => !earlier.has(x.id));
+    for (const name of random.sample(undos, 2 + random.below(2)))
+      await this.#step(name, { prefers: x => !earlier.has(x.id) });
   }
 
   /** Random steps and bursts, until the league has had `count` steps. */

@@ -87,12 +87,20 @@ function literal(value) {
   return typeof value === 'string' && !/['"\\]/.test(json.slice(1, -1)) ? `'${value}'` : json;
 }
 
+/** A long request keeps its status. */
+function commentOf(request) {
+  const line = `      // ${request.replace(/^# /, '').replaceAll(/\s+/g, ' ').trim()}`;
+  if (line.length <= maxLineLength) return line;
+  const end = `…${/ -> \d+/.exec(line)?.[0] ?? ''}`;
+  return line.slice(0, maxLineLength - end.length) + end;
+}
+
 function stepLines({ number, action, picks = [], undo }, requests) {
   const hidden = requests.length - maxCommentLines;
   const shown = hidden > 1 ? [...requests.slice(0, maxCommentLines), `and ${hidden} more`] : requests;
   const fields = Object.entries({ number, action, ...(picks.length > 0 && { picks }), ...(undo && { undo }) });
   return [
-    ...shown.map(x => `      // ${x.replaceAll(/\s+/g, ' ').trim()}`.slice(0, maxLineLength).trimEnd()),
+    ...shown.map(commentOf),
     `      { ${fields.map(([name, value]) => `${name}: ${literal(value)}`).join(', ')} },`
   ];
 }

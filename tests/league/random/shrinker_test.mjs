@@ -63,14 +63,18 @@ test('the printed test is the case, with its requests as comments', () => {
     { number: 9, action: 'award a match', picks: ['vale.1', 'a "b" \\ c'], undo: true }
   ];
   const played = { seed: 7, layout: 'ladder', server: 'front', steps };
-  const source = asTest({ played, requests: [Array(20).fill('POST /a'), ['PUT /b {\n} -> 200']], broken: ['A'] });
+  const source = asTest({
+    played,
+    requests: [Array(20).fill(`POST /${'a'.repeat(200)} -> 409 Conflict`), ['PUT /b {\n} -> 200']],
+    broken: ['A']
+  });
   const run = new Function('test', 'holds', `return ${source}`);
   const pasted = run(
     (name, body) => [name, body()],
     x => x
   );
   assert.deepEqual(pasted, ['A', played]);
-  assert.match(source, /\/\/ and 12 more\n.*number: 4.*\n *\/\/ PUT \/b \{ \} -> 200\n.*number: 9/);
+  assert.match(source, /a… -> 409\n *\/\/ and 12 more\n.*number: 4.*\n *\/\/ PUT \/b \{ \} -> 200\n.*number: 9/);
 });
 
 test('a step picks the same match again when the list has changed', () => {
