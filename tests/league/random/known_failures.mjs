@@ -1,9 +1,10 @@
-// Faults of undo that are not fixed yet. The match desk takes an undo for a new change, so it judges the restored
-// match again, without what it had discarded. Each entry allows only the differences that its own cause explains.
+// Faults of undo that are not fixed yet. Most arise because an undo is taken for a new change, and is judged without
+// what the undone change discarded. Each entry allows only the differences that its own cause explains.
 import { undoRestores } from './actions/history.mjs';
 import { fineBookOf } from './actions/money.mjs';
+import { isRepeatable, undoRestores as rolloverIsRestored } from './actions/rollover.mjs';
 import { knownFailure } from './findings.mjs';
-import { teamsOf } from './model/matches.mjs';
+import { activeTeams, isLeagueMatch, pairKey, teamsOf, usualMeetings } from './model/matches.mjs';
 import { describeProposal } from './model/money.mjs';
 import { suspensionKey } from './model/undo.mjs';
 import { without } from './model/values.mjs';
@@ -12,12 +13,12 @@ import { without } from './model/values.mjs';
  * @param {RegExp} pattern The differences that it may explain.
  * @param {(league: import('./league.mjs').League, ...groups: string[]) => boolean} explains
  */
-function undoFailure(name, pattern, explains) {
+function undoFailure(name, pattern, explains, invariant = undoRestores) {
   const matches = (problem, league) => {
     const found = pattern.exec(problem);
     return Boolean(found) && explains(league, ...found.slice(1));
   };
-  knownFailure(name, { invariant: undoRestores, matches });
+  knownFailure(name, { invariant, matches });
 }
 
 /** The matches that the undone action changed in one of `fields`, each as it was before and after that action. */
@@ -110,4 +111,47 @@ undoFailure('an undo changes who is cup-tied', /^\/([^/]+)\/desk\/cup_tied\/([^/
   [league.records.undo.before, league.now]
     .flatMap(now => now[key].desk.cup_tied)
     .some(x => x.player === player && rejudged(league, x.team).some(y => y.key === key))
+);
+
+/** The matches that the undo has made void as surplus, although their teams had an extra match on purpose. */
+function lostMeetings({ divisions, records: { undo }, match }) {
+  return divisions.flatMap(key => {
+    const list = undo.before[key].fixtures;
+    const counts = x => x.state !== 'VOID' && isLeagueMatch(x);
+    const meetings = x => list.fixtures.filter(y => counts(y) && pairKey(teamsOf(y)) === pairKey(teamsOf(x))).length;
+    const isLost = x => counts(x) && match(key, x.number)?.cause === 'FEWER_MEETINGS';
+    return list.fixtures.flatMap((x, place) =>
+      isLost(x) && meetings(x) > usualMeetings(list) ? [{ ...x, key, place }] : []
+    );
+  });
+}
+
+undoFailure('undoing more meetings voids an extra match', /^(\/[^:]+)/, (league, path) =>
+  lostMeetings(league).some(({ key, place, home, away, score }) =>
+    [
+      `/${key}/fixtures/fixtures/${place}/`,
+      `/teams/${home}/fixtures`,
+      `/teams/${away}/fixtures`,
+      '/clashes',
+      ...(score ? [`/${key}/table`, `/${key}/stats`] : [`/${key}/table/fixtures`])
+    ].some(x => path.startsWith(x))
+  )
+);
+
+/** Whether so many teams had left a division that it could not fill its promotion and relegation places. */
+function wasTooSmall({ rollover }, key) {
+  const list = rollover.ended.now[key].fixtures;
+  return activeTeams(list).length < list.rules.promoted + list.rules.play_offs + list.rules.relegated;
+}
+
+const places = /^\/([^/]+)\/fixtures\/rules\/(?:promoted|play_offs|relegated):/;
+
+undoFailure("undoing a rollover reduces a small division's places", places, wasTooSmall, rolloverIsRestored);
+undoFailure("undoing a rollover at once reduces a small division's places", places, wasTooSmall, isRepeatable);
+
+undoFailure(
+  'undoing a rollover leaves a newly registered team in the removed season',
+  /^\/teams\/[^/]+\/season: expected "", found "(.+)"$/,
+  (league, season) => season > league.season,
+  isRepeatable
 );

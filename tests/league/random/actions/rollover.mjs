@@ -24,9 +24,9 @@ const previewWasTrue = invariant("the rollover's preview was true");
 const keepsSquads = invariant('the rollover keeps squads');
 const keepsSuspensions = invariant('the rollover keeps suspensions');
 const keepsTariffs = invariant('the rollover keeps tariffs');
-const isRepeatable = invariant('a rollover that is undone at once restores every read, and can be repeated');
+export const isRepeatable = invariant('a rollover that is undone at once restores every read, and can be repeated');
 const undoNeedsReason = invariant('undoing a rollover is refused only after a result or a join');
-const undoRestores = invariant('undoing a rollover restores the old season and removes the new one');
+export const undoRestores = invariant('undoing a rollover restores the old season and removes the new one');
 const placingsAreRemembered = invariant('manual placings are remembered');
 
 const maxPreviews = 8;
@@ -173,7 +173,8 @@ async function rollOver(league) {
 
 async function checkUndone(league, removedPaths) {
   const { ended, placements } = league.rollover;
-  const seasonOf = now => league.competitions.map(key => only(now[key], ['fixtures', 'table']));
+  const seasonOf = now =>
+    Object.fromEntries(league.competitions.map(key => [key, only(now[key], ['fixtures', 'table'])]));
   const statuses = () => Promise.all(removedPaths.map(async x => (await league.client.call('GET', x)).status));
   await league.check(undoRestores, async () => [
     ...differences(seasonOf(ended.now), seasonOf(league.now), ['revision']),
@@ -217,8 +218,12 @@ async function rollOverTwice(league) {
   const first = reads();
   if (!(await undoRollover(league))) return true;
   await isRestored(before);
+  // Other numbers of promoted or relegated teams have been reported above, and would give another season.
+  const hasSameRules = league.divisions.every(
+    x => differences(before[x].fixtures.rules, league.list(x).rules).length === 0
+  );
   if (!(await rollOver(league))) return false;
-  await isRestored(first);
+  if (hasSameRules) await isRestored(first);
   return true;
 }
 

@@ -34,11 +34,15 @@ function resultOf(match, { rules }) {
 }
 
 /** What decides the fines of each match, by its number. */
-function factsOf({ fixtures: list, desk }) {
-  if (list.fixtures.length === 0) return {};
+function factsOf({ fixtures: list, desk }, before) {
+  if (!list.teams) return {};
   const active = activeTeams(list);
   const [sheets, reports] = [desk.sheets, desk.reports].map(x => indexed(x ?? [], 'number'));
-  return indexed(list.fixtures, 'number', match => ({
+  // The matches of a team that leaves before the first result are not listed, but it still pays for their cards.
+  const unlisted = Object.values(before)
+    .filter(({ match }) => !teamsOf(match).every(x => active.includes(x)))
+    .map(({ match }) => ({ ...match, state: 'VOID', score: undefined, former_score: undefined }));
+  return indexed([...unlisted, ...list.fixtures], 'number', match => ({
     match,
     award: resultOf(match, list)?.award,
     isAwaited: match.state === 'SCHEDULED' && teamsOf(match).every(x => active.includes(x)),
@@ -140,7 +144,7 @@ export class FineBook {
   /** @param {{fixtures: object, desk: object}} reads One competition's. */
   followCompetition(key, season, today, reads) {
     const before = this.#seen.get(`${key} ${season}`)?.facts ?? {};
-    const seen = { key, season, today, tariff: tariffOf(reads.desk.rules), facts: factsOf(reads) };
+    const seen = { key, season, today, tariff: tariffOf(reads.desk.rules), facts: factsOf(reads, before) };
     this.#seen.set(`${key} ${season}`, seen);
     this.cancel(x => x.key === key && x.season === season && !hasCause(x, seen.facts[x.number]));
     for (const [number, facts] of Object.entries(seen.facts))
