@@ -13,6 +13,7 @@
 #include "nodes/command_line/commands/token_commands.hpp"
 #include "nodes/command_line/commands/upgrade_command.hpp"
 #include "nodes/command_line/help_layout.hpp"
+#include "nodes/command_line/sandbox/sandbox_command.hpp"
 #include "nodes/command_line/setup/setup_command.hpp"
 #include "nodes/configuration/program_extension.hpp"
 #include "nodes/telemetry/program_version.hpp"
@@ -77,6 +78,7 @@ int run_program(int argc, char** argv) {
   add_simulator_command(app, chosen);
   app.group(help_groups::backup);
   add_backup_commands(app, args, chosen);
+  sandbox::add_sandbox_command(app, chosen);
   add_tenant_commands(app, args, chosen);
   add_compact_command(app, args, chosen);
   add_erasure_commands(app, args, chosen);

@@ -31,6 +31,9 @@ std::vector<command> actor_family();
 /// All commands: the families, the shell's own (help, login, whoami, exit), and the application's.
 const command_table& all_commands();
 
+/// The same and some more.
+command_table all_commands_and(std::vector<command> more);
+
 /// Parts of `actor_family`.
 command rebuild_command();
 command schedules_command();

@@ -1,5 +1,4 @@
 // history, flows, flow, dead-letters.
-#include "actors/runtime/time/clock.hpp"
 #include "nodes/reports/dead_letter_reports.hpp"
 #include "nodes/reports/flow_reports.hpp"
 #include "nodes/reports/history_report.hpp"
@@ -32,7 +31,7 @@ result as_array(const char* member, result found) {
 // -- flows ----------------------------------------------------------------------------------------
 
 result show_flows(session& with, const invocation& how) {
-  auto now_ms = actors::system_clock().now_ms();
+  auto now_ms = with.now_ms();
   auto state = how.value("--state");
   if (how.has("--overdue"))
     state = "overdue";
@@ -53,7 +52,7 @@ result show_flows(session& with, const invocation& how) {
 }
 
 result show_flow(session& with, const invocation& how) {
-  const auto now_ms = actors::system_clock().now_ms();
+  const auto now_ms = with.now_ms();
   const auto draw
     = [&](const auto& story) { return draw_flow(story, now_ms, with.options().style); };
   return with.explained(reports::flow_report({with.store()}, how.argument(0), now_ms, draw));

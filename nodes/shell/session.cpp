@@ -10,6 +10,7 @@
 #include "nodes/reports/record_source.hpp"
 #include "nodes/security/authentication.hpp"
 #include "nodes/security/password_input.hpp"
+#include "nodes/shell/command_families.hpp"
 #include "nodes/shell/gateway_names.hpp"
 #include "nodes/shell/shell_extension.hpp"
 #include "nodes/shell/terminal.hpp"
@@ -84,7 +85,7 @@ tl::expected<std::unique_ptr<session>, std::string> session::open(
 
 session::session(const nodes::common_options& common, const session_options& options,
                  std::unique_ptr<nodes::cluster_access> access)
-  : config_{common.config},
+  : common_{common},
     options_{options},
     access_{std::move(access)},
     questions_{std::make_unique<nodes::cluster_questions>(*access_, nodes::user_and_host())},
@@ -92,6 +93,26 @@ session::session(const nodes::common_options& common, const session_options& opt
                                              actors::system_clock(), access_->sending())} {
   client_->speak_for({{}, 0, "shell"});
   access_->stop_waiting_when([this] { return stopped(); });
+}
+
+tl::expected<void, std::string> session::reconnect() {
+  return open(common_, options_).map([this](const std::unique_ptr<session>& fresh) {
+    std::swap(access_, fresh->access_);
+    std::swap(questions_, fresh->questions_);
+    std::swap(client_, fresh->client_);
+    access_->stop_waiting_when([this] { return stopped(); });
+    node_ = fresh->node_;
+    account_.clear();
+    grant_.reset();
+  });
+}
+
+const command_table& session::commands() const {
+  return options_.simulation ? options_.simulation->commands() : all_commands();
+}
+
+int64_t session::now_ms() const {
+  return options_.simulation ? options_.simulation->now_ms() : actors::system_clock().now_ms();
 }
 
 // -- as whom --------------------------------------------------------------------------------------

@@ -22,6 +22,14 @@
 
 namespace touchline::shell {
 
+/// A simulated cluster has its own time, and further commands.
+class attached_simulation {
+public:
+  virtual ~attached_simulation() = default;
+  virtual const command_table& commands() const = 0;
+  virtual int64_t now_ms() const = 0;
+};
+
 /// How the results of commands are shown, and whether somebody is there to be asked.
 struct session_options {
   nodes::output_format format = nodes::output_format::text;
@@ -30,6 +38,8 @@ struct session_options {
   bool interactive = false;
   /// What cannot be undone is done without asking.
   bool yes = false;
+  /// Null for a real cluster.
+  attached_simulation* simulation = nullptr;
 };
 
 /// A cluster that the shell is connected to. Belongs to one thread.
@@ -38,6 +48,14 @@ public:
   /// Connects. One sentence why not, with what to try.
   static tl::expected<std::unique_ptr<session>, std::string> open(
     const nodes::common_options& common, const session_options& options);
+
+  /// Replaces the connection, and signs out. If that fails, the old connection stays.
+  tl::expected<void, std::string> reconnect();
+
+  const command_table& commands() const;
+
+  /// The time of day for the cluster's records.
+  int64_t now_ms() const;
 
   // -- as whom ------------------------------------------------------------------------------------
 
@@ -55,7 +73,7 @@ public:
   nodes::cluster_access& access() noexcept { return *access_; }
   nodes::cluster_questions& questions() noexcept { return *questions_; }
   const storage::store& store() const noexcept { return access_->background_store(); }
-  const nodes::configuration& config() const noexcept { return config_; }
+  const nodes::configuration& config() const noexcept { return common_.config; }
 
   /// Its name; empty when nobody said it yet.
   const std::string& cluster() const noexcept { return cluster_; }
@@ -143,7 +161,7 @@ private:
   std::vector<std::string> look_up(word_kind kind, const std::string& prefix,
                                    const std::string& scope);
 
-  nodes::configuration config_;
+  nodes::common_options common_;
   session_options options_;
   std::unique_ptr<nodes::cluster_access> access_;
   std::unique_ptr<nodes::cluster_questions> questions_;

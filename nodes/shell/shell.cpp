@@ -1,7 +1,6 @@
 #include "nodes/shell/shell.hpp"
 
 #include "nodes/security/password_input.hpp"
-#include "nodes/shell/command_families.hpp"
 #include "nodes/shell/gateway_family.hpp"
 #include "nodes/shell/line_editor.hpp"
 #include "nodes/shell/session.hpp"
@@ -67,7 +66,7 @@ private:
     if (words->empty())
       return true;
     tell_news();
-    auto parsed = all_commands().parse(*words);
+    auto parsed = with_.commands().parse(*words);
     if (!parsed)
       return tell(where + parsed.error());
     if (const auto why = check_gateway_use(*parsed))
@@ -186,11 +185,12 @@ int run_terminal(shell& commands, session& with) {
   editor_callbacks callbacks;
   callbacks.prompt = [&with] { return prompt_of(with); };
   callbacks.complete
-    = [&with](std::string_view line) { return complete(line, all_commands(), with); };
-  callbacks.hint = [](std::string_view line) { return hint(line, all_commands()); };
+    = [&with](std::string_view line) { return complete(line, with.commands(), with); };
+  callbacks.hint = [&with](std::string_view line) { return hint(line, with.commands()); };
   callbacks.idle = [&with] { return with.news(); };
-  line_editor editor{std::move(callbacks), history_file{default_history_path()},
-                     has_colours(STDOUT_FILENO)};
+  // What was harmless in a simulation must not be recalled in the shell of a real cluster.
+  const history_file history{with.options().simulation ? "" : default_history_path()};
+  line_editor editor{std::move(callbacks), history, has_colours(STDOUT_FILENO)};
   greet(with);
   auto status = succeeded;
   std::string line;
@@ -227,6 +227,7 @@ int run_shell(const nodes::common_options& common, const shell_request& request)
   options.format = common.format;
   options.interactive = request.commands.empty() && nodes::input_is_terminal();
   options.yes = request.yes;
+  options.simulation = request.simulation;
   auto with = session::open(common, options);
   if (!with)
     return nodes::fail(with.error());

@@ -9,6 +9,8 @@
 
 namespace touchline::shell {
 
+class attached_simulation;
+
 /// What `touchline shell` was told besides where the cluster is.
 struct shell_request {
   /// Run these and end; empty to read lines from standard input.
@@ -22,6 +24,8 @@ struct shell_request {
   std::string user;
   /// The token of an account, instead; empty for none.
   std::string token;
+  /// Null for a real cluster.
+  attached_simulation* simulation = nullptr;
 };
 
 /// Connects, and runs commands until there are no more. The exit status: 0 when all were done, 1

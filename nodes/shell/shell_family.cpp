@@ -15,13 +15,13 @@ namespace {
 
 using result = tl::expected<report, std::string>;
 
-result help(session&, const invocation& how) {
+result help(session& with, const invocation& how) {
   if (how.arguments.empty())
-    return help_overview(all_commands());
+    return help_overview(with.commands());
   auto topic = how.argument(0);
   for (size_t i = 1; i < how.arguments.size(); ++i)
     topic += ' ' + how.argument(i);
-  return help_about(all_commands(), topic);
+  return help_about(with.commands(), topic);
 }
 
 result login(session& with, const invocation& how) {
@@ -82,7 +82,9 @@ std::vector<command> shell_family() {
   };
 }
 
-command_table make_table() {
+} // namespace
+
+command_table all_commands_and(std::vector<command> more) {
   std::vector<command> all;
   for (auto family : {cluster_family, record_family, subscription_family, effect_family,
                       action_family, actor_family, gateway_family, shell_family}) {
@@ -90,16 +92,15 @@ command_table make_table() {
     std::ranges::move(some, std::back_inserter(all));
   }
   application_shell().change_commands(all);
+  std::ranges::move(more, std::back_inserter(all));
   for (auto& x : all)
     if (x.question)
       x.options.push_back({"--yes", "", word_kind::text, "do not ask for confirmation"});
   return command_table{std::move(all)};
 }
 
-} // namespace
-
 const command_table& all_commands() {
-  static const auto table = make_table();
+  static const auto table = all_commands_and({});
   return table;
 }
 

@@ -8,6 +8,7 @@
 #include "server/commands/fixtures_command.hpp"
 #include "server/commands/forecast_command.hpp"
 #include "server/commands/league_command_line.hpp"
+#include "server/commands/league_sandbox.hpp"
 #include "server/commands/person_commands.hpp"
 #include "server/effects/league_effects.hpp"
 #include "server/settings/league_settings.hpp"
@@ -103,4 +104,5 @@ public:
 
 void touchline::add_commands(application& app) {
   app.extend<nodes::program_extension>(std::make_shared<nodes::league_program>());
+  app.extend<sandbox::sandbox_extension>(std::make_shared<nodes::league_sandbox>());
 }
