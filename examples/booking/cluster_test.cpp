@@ -108,7 +108,7 @@ int main(int argc, char** argv) {
     std::cerr << "Usage: booking_cluster_test EARLIER_PROGRAM PROGRAM [SEEDS [FIRST_SEED]]\n";
     return 2;
   }
-  const uint64_t seeds = argc > 3 ? std::stoull(argv[3]) : 4;
+  const uint64_t seeds = argc > 3 ? std::stoull(argv[3]) : 6;
   const uint64_t first = argc > 4 ? std::stoull(argv[4]) : 1;
   const trial_options options{.cluster
                               = {.program = argv[2], .earlier_program = argv[1], .settings = R"(

@@ -29,3 +29,5 @@ foreach(function time gettimeofday clock_gettime timespec_get
     _ZNSt6chrono3_V212system_clock3nowEv _ZNSt6chrono3_V212steady_clock3nowEv)
   target_link_options(touchline_testing INTERFACE LINKER:--wrap=${function})
 endforeach()
+# GNU ld reads each archive once, and a test of whole programs calls no clock before the runtime's archive does.
+target_link_options(touchline_testing INTERFACE LINKER:--undefined=__wrap_time)

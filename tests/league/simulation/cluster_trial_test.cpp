@@ -115,6 +115,8 @@ BOOST_AUTO_TEST_CASE(service_returns_after_every_step,
     options.cluster.files = stored.path() / "three";
     options.cluster.name = "stored";
     options.cluster.settings = R"(touchline { encryption { key-file = "storage.key" } })";
+    const auto nodes = program_cluster{options.cluster, 1}.run({"nodes"});
+    BOOST_TEST(nodes.find("upgrade finish") != std::string::npos, nodes);
   }
   for (const auto seed : trial_seeds()) {
     const auto result = run_trial(options, seed);

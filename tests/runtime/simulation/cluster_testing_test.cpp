@@ -109,9 +109,10 @@ trial_options trial_of(uint32_t steps) {
 
 } // namespace
 
+// These are the fixed seeds of the booking example, so that its test takes every kind of step.
 BOOST_AUTO_TEST_CASE(seeds_choose_every_action_in_a_valid_order) {
   std::set<action> chosen;
-  for (uint64_t seed = 1; seed <= 30; ++seed) {
+  for (uint64_t seed = 1; seed <= 6; ++seed) {
     const auto steps = choose_steps(booking_releases(), seed, 20);
     BOOST_TEST(steps.size() == 20U);
     BOOST_TEST(code_of(valid_steps(booking_releases(), steps)) == code_of(steps));
