@@ -68,7 +68,7 @@ struct link_options {
 /// Functions throw std::runtime_error if they fail. Use a cluster from one thread.
 class program_cluster {
 public:
-  /// False under the thread sanitizer, where programs cannot be simulated.
+  /// False if Touchline is built with a sanitizer. Such programs cannot be simulated.
   static bool is_supported() noexcept;
 
   /// Starts the nodes, and waits for service.

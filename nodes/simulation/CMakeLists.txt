@@ -11,8 +11,9 @@ touchline_joined(touchline_guest)
 target_include_directories(touchline_guest PRIVATE ${PROJECT_SOURCE_DIR} ${sodium_INCLUDE_DIRS})
 target_compile_options(touchline_guest PRIVATE -O2 -U_FORTIFY_SOURCE -fno-sanitize=all -fno-exceptions -fno-threadsafe-statics
   -fvisibility=hidden -fvisibility-inlines-hidden -ffunction-sections)
+# Some flags make the linker take std::random_device from the C++ library too. The first definition counts.
 target_link_options(touchline_guest PRIVATE -fno-sanitize=all -static-libstdc++ -static-libgcc
-  LINKER:--gc-sections,--version-script=${CMAKE_CURRENT_SOURCE_DIR}/guest/exports.map)
+  LINKER:--gc-sections,--allow-multiple-definition,--version-script=${CMAKE_CURRENT_SOURCE_DIR}/guest/exports.map)
 target_link_libraries(touchline_guest PRIVATE touchline_warnings Threads::Threads ${CMAKE_DL_LIBS})
 add_custom_command(OUTPUT guest_library.cpp
   COMMAND ${CMAKE_COMMAND} -D LIBRARY=$<TARGET_FILE:touchline_guest> -D OUTPUT=${CMAKE_CURRENT_BINARY_DIR}/guest_library.cpp

@@ -40,7 +40,7 @@ constinit int64_t current_ns = 0;
 constinit int64_t time_of_day_ns = 0;
 constinit uint64_t waits = 0;
 constinit int last_thread_number = 1;
-constinit void (*idle_handler)(int64_t) = nullptr;
+constinit idle_function idle_handler = nullptr;
 constinit pthread_key_t exit_key = 0;
 /// The kernel's id of a thread that has handed over for good, but may still be cleaning up.
 constinit long exiting_thread = 0;
@@ -203,7 +203,7 @@ int join_thread(pthread_t handle, void** result) {
   return TOUCHLINE_REAL(pthread_join)(handle, result);
 }
 
-void start_scheduler(uint64_t seed, void (*on_idle)(int64_t)) {
+void start_scheduler(uint64_t seed, idle_function on_idle) {
   schedule_dice = simulated::dice{seed};
   idle_handler = on_idle;
 }

@@ -48,8 +48,10 @@ int start_thread(pthread_t* handle, const pthread_attr_t* attributes, void* (*fu
                  void* argument);
 int join_thread(pthread_t handle, void** result);
 
-/// `on_idle` is called while all threads wait, with the earliest of their deadlines. It must
-/// advance the time or wake a thread.
-void start_scheduler(uint64_t seed, void (*on_idle)(int64_t deadline_ns));
+/// Is called while all threads wait, with the earliest of their deadlines. It must advance the time
+/// or wake a thread.
+using idle_function = void (*)(int64_t deadline_ns);
+
+void start_scheduler(uint64_t seed, idle_function on_idle);
 
 } // namespace touchline::guest

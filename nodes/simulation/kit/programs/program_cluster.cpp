@@ -203,7 +203,7 @@ struct program_cluster::implementation {
 };
 
 bool program_cluster::is_supported() noexcept {
-#if defined(_GLIBCXX_TSAN) && _GLIBCXX_TSAN
+#ifdef TOUCHLINE_SANITIZED
   return false;
 #else
   return true;
