@@ -6,7 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
 import { builtProgram } from '../../support/built_program.mjs';
-import { Sandbox } from './sandbox.mjs';
+import { Sandbox, skip } from './sandbox.mjs';
 
 const [released, next] = ['booking', 'booking_next_release'].map(builtProgram);
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'touchline-sandbox-test-'));
@@ -29,7 +29,7 @@ const versionsIn = async sandbox =>
   (await sandbox.must('nodes')).nodes.sort((x, y) => x.node - y.node).map(x => x.version);
 const seatsIn = async sandbox => (await sandbox.must('send show.get show=gala')).answer.available;
 
-test('the calls of a paused effect are listed, and timers fire when time is moved forward', async t => {
+test('the calls of a paused effect are listed, and timers fire when time is moved forward', { skip }, async t => {
   const sandbox = await open(t, released, '--nodes', '1');
   await sandbox.must('send booking.hold booking=kept show=gala seats=2 customer=ann');
   await sandbox.must('send booking.hold booking=left show=gala seats=3 customer=bob');
@@ -46,7 +46,7 @@ test('the calls of a paused effect are listed, and timers fire when time is move
   assert.equal(await seatsIn(sandbox), 8);
 });
 
-test('a new release can be tried, rolled back and finished', async t => {
+test('a new release can be tried, rolled back and finished', { skip }, async t => {
   const sandbox = await open(t, released);
   const [old] = await versionsIn(sandbox);
   await sandbox.must(`sandbox restart 1 --program ${next}`);
@@ -63,7 +63,7 @@ test('a new release can be tried, rolled back and finished', async t => {
   assert.equal(await seatsIn(sandbox), 10);
 });
 
-test('a new release can open a backup with the previous one', async t => {
+test('a new release can open a backup with the previous one', { skip }, async t => {
   const sandbox = await open(t, next, '--program', released, '--nodes', '1');
   assert.notDeepEqual(await versionsIn(sandbox), ['1.1.0']);
   await sandbox.must(`sandbox restart --program ${next}`);

@@ -13,7 +13,7 @@ import { builtProgram } from '../../support/built_program.mjs';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
 import { freePorts } from '../../support/free_ports.mjs';
 import { accountPath, Server } from '../../support/league/privacy_league.mjs';
-import { Sandbox } from './sandbox.mjs';
+import { Sandbox, skip } from './sandbox.mjs';
 
 const program = builtProgram('touchline');
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'touchline-sandbox-test-'));
@@ -118,7 +118,7 @@ after(() => {
   fs.rmSync(folder, { recursive: true, force: true });
 });
 
-test('effects are listed, and nothing leaves the sandbox', async t => {
+test('effects are listed, and nothing leaves the sandbox', { skip }, async t => {
   const backups = contentOf('backups');
   const variables = { TOUCHLINE_CONFIG: inFolder('real.conf'), TOUCHLINE_LOG_FILE: inFolder('real', 'log') };
   const sandbox = await start(t, ['backups', '--config', 'real.conf'], variables).opened();
@@ -169,7 +169,7 @@ test('effects are listed, and nothing leaves the sandbox', async t => {
   assert.deepEqual(contentOf('backups'), backups);
 });
 
-test('the next season can be started while a node is lost', async t => {
+test('the next season can be started while a node is lost', { skip }, async t => {
   const sandbox = await start(t, ['backups']).opened();
   const api = await signedIn(sandbox.page, sandbox.account, sandbox.password);
   const { season } = await sandbox.must('table millbrook.1');
@@ -201,7 +201,7 @@ test('the next season can be started while a node is lost', async t => {
   await eventually(async () => (await sandbox.must('table millbrook.1')).season === plan.next_season, 'the new season');
 });
 
-test('time follows the real clock, and can be moved forward', async t => {
+test('time follows the real clock, and can be moved forward', { skip }, async t => {
   const startMs = Date.now();
   const sandbox = await start(t, ['backups', '--nodes', '1']).opened();
   const server = new Server(sandbox.page);
@@ -230,7 +230,7 @@ test('time follows the real clock, and can be moved forward', async t => {
   assert.match(await sandbox.print('sandbox skip soon'), /"soon" is not a valid time/u);
 });
 
-test('large requests and responses arrive whole', async t => {
+test('large requests and responses arrive whole', { skip }, async t => {
   const sandbox = await start(t, ['backups', '--nodes', '1']).opened();
   const server = new Server(sandbox.page);
   const body = `${' '.repeat(2000000)}{"password": "millbrook demo"}`;
@@ -242,20 +242,20 @@ test('large requests and responses arrive whole', async t => {
   assert.deepEqual(others, [one, one]);
 });
 
-test("other programs cannot use the nodes' ports", async t => {
+test("other programs cannot use the nodes' ports", { skip }, async t => {
   const sandbox = await start(t, ['backups', '--nodes', '1']).opened();
   const [{ address }] = (await sandbox.must('nodes')).nodes;
   const other = spawn(program, ['nodes', '--connect', address], { stdio: 'ignore' });
   assert.deepEqual(await once(other, 'close'), [1, null]);
 });
 
-test('an encrypted backup opens with its key, and -c runs a script', async t => {
+test('an encrypted backup opens with its key, and -c runs a script', { skip }, async t => {
   const sandbox = start(t, ['encrypted', '--key', 'backup.key', '--nodes', '1', '-c', 'table millbrook.1']);
   assert.equal(await sandbox.finished(), 0, sandbox.output);
   assert.match(sandbox.output, /Red Lion/u);
 });
 
-test('a backup in a bucket opens, and is only read', async t => {
+test('a backup in a bucket opens, and is only read', { skip }, async t => {
   const script = fileURLToPath(new URL('../../runtime/backup/faulty_bucket.py', import.meta.url));
   fs.mkdirSync(inFolder('bucket'));
   fs.writeFileSync(inFolder('bucket', 'faults'), '[]');
@@ -275,7 +275,7 @@ test('a backup in a bucket opens, and is only read', async t => {
   assert.deepEqual(new Set(requests.map(x => JSON.parse(x).method)), new Set(['GET']));
 });
 
-test('a signal leaves nothing behind', async t => {
+test('a signal leaves nothing behind', { skip }, async t => {
   for (const [signal, status] of [
     ['SIGINT', 130],
     ['SIGTERM', 143]
@@ -292,7 +292,7 @@ test('a signal leaves nothing behind', async t => {
   assert.equal(await early.finished(), 143);
 });
 
-test('what cannot be opened is refused with a reason', async t => {
+test('what cannot be opened is refused with a reason', { skip }, async t => {
   fs.cpSync(inFolder('backups'), inFolder('damaged'), { recursive: true });
   const file = inFolder(
     'damaged',

@@ -3,7 +3,10 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { mkdtempSync, readdirSync } from 'node:fs';
 import path from 'node:path';
+import { isSanitized } from '../../support/build_settings.mjs';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
+
+export const skip = isSanitized && 'the simulator needs a build without sanitizers';
 
 /** Its answer marks the end of another command's output, and needs no cluster. */
 const endMark = { line: 'help exit', answer: /^\{"command":"exit".*\n/mu };
