@@ -20,10 +20,9 @@ constexpr int64_t election_us = 2'000'000;
 constexpr int64_t start_timeout_us = 120'000'000;
 
 simulated::world_options world_of(const sandbox_plan& plan) {
-  constexpr int hexadecimal = 16;
-  return {.seed = std::stoull(nodes::random_hex(sizeof(uint64_t)), nullptr, hexadecimal),
-          .start_ms = actors::system_clock().now_ms(),
-          .folder = plan.folder};
+  return {.start_ms = actors::system_clock().now_ms(),
+          .folder = plan.folder,
+          .has_secret_randomness = true};
 }
 
 simulated::cluster_plan cluster_of(const sandbox_plan& plan) {

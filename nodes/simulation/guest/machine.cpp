@@ -34,6 +34,15 @@ constinit simulated::dice disk_dice{0};
 constinit int own_process_id = 1;
 constinit int64_t synced_ns = 0;
 constinit bool are_passwords_quick = false;
+constinit bool is_randomness_secret = false;
+
+/// One number from the dice reveals all others, so secrets come from the kernel.
+uint64_t draw_entropy() {
+  auto drawn = entropy_dice.next();
+  if (is_randomness_secret && system_call(SYS_getrandom, &drawn, sizeof drawn, 0) < 0)
+    unsupported("a kernel without getrandom");
+  return drawn;
+}
 
 /// With quick passwords, a salt that is drawn here ends with a hash of its first half. Other salts
 /// do not, so passwords from outside still fit.
@@ -53,8 +62,9 @@ int simulate_sync() {
 
 } // namespace
 
-void start_machine(int process_id, uint64_t seed, bool has_quick_passwords) {
-  are_passwords_quick = has_quick_passwords;
+void start_machine(int process_id, uint64_t seed, int64_t start_options) {
+  are_passwords_quick = (start_options & simulated::quick_passwords_bit) != 0;
+  is_randomness_secret = (start_options & simulated::secret_randomness_bit) != 0;
   own_process_id = process_id;
   entropy_dice = simulated::dice{seed};
   disk_dice = simulated::dice{entropy_dice.next()};
@@ -64,7 +74,7 @@ void start_machine(int process_id, uint64_t seed, bool has_quick_passwords) {
 
 void fill_randomly(void* buffer, size_t size) {
   for (size_t done = 0; done < size; done += sizeof(uint64_t)) {
-    const auto drawn = entropy_dice.next();
+    const auto drawn = draw_entropy();
     std::memcpy(static_cast<char*>(buffer) + done, &drawn, std::min(sizeof drawn, size - done));
   }
   if (are_passwords_quick && size == crypto_pwhash_argon2id_SALTBYTES) {
@@ -128,7 +138,7 @@ TOUCHLINE_REPLACE(int, getentropy, void* buffer, size_t size) {
 
 /// std::random_device, which would otherwise ask the processor.
 TOUCHLINE_REPLACE(unsigned, _ZNSt13random_device9_M_getvalEv, void* /*device*/) {
-  return static_cast<unsigned>(entropy_dice.next());
+  return static_cast<unsigned>(draw_entropy());
 }
 
 /// OpenSSL, which mixes addresses into its generator.

@@ -1,4 +1,4 @@
-// What a process can find out about its machine. All of it follows from the seed.
+// What a process can find out about its machine.
 #pragma once
 
 #include <cstddef>
@@ -7,9 +7,9 @@
 namespace touchline::guest {
 
 /// Also makes the kernel refuse to run other programs.
-void start_machine(int process_id, uint64_t seed, bool has_quick_passwords);
+void start_machine(int process_id, uint64_t seed, int64_t start_options);
 
-/// These bytes can be predicted from the seed.
+/// These bytes follow from the seed, unless the start options ask for secret ones.
 void fill_randomly(void* buffer, size_t size);
 
 /// When the process last finished syncing a file.

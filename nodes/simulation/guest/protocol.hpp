@@ -27,9 +27,13 @@ inline constexpr uint32_t loopback_address = 0x7f'00'00'01;
 
 inline constexpr int64_t never = INT64_MAX;
 
+/// The bits of a process's start options. See `world_options`.
+inline constexpr int64_t quick_passwords_bit = 1;
+inline constexpr int64_t secret_randomness_bit = 2;
+
 /// The comments name the use of `socket`, `first`, `second`, `third` and the bytes.
 enum class frame_kind : uint32_t {
-  /// To the process, once: its process id, its seed, and 1 for quick passwords.
+  /// To the process, once: its process id, its seed, and its start options.
   start,
   /// To the process: the time, until when nothing else happens, and the time of day at time 0.
   resume,

@@ -62,7 +62,7 @@ void pass_time(int64_t deadline_ns) {
   system_call(SYS_close, simulated::library_descriptor);
   const auto start = receive().head;
   const auto seed = static_cast<uint64_t>(start.second);
-  start_machine(static_cast<int>(start.first), seed, start.third != 0);
+  start_machine(static_cast<int>(start.first), seed, start.third);
   replace_cycle_counter();
   start_scheduler(~seed, pass_time);
   await_resume();
