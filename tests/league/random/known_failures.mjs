@@ -4,6 +4,7 @@ import { undoRestores } from './actions/history.mjs';
 import { fineBookOf } from './actions/money.mjs';
 import { isRepeatable, undoRestores as rolloverIsRestored } from './actions/rollover.mjs';
 import { knownFailure } from './findings.mjs';
+import { cup } from './league.mjs';
 import { activeTeams, isLeagueMatch, pairKey, teamsOf, usualMeetings } from './model/matches.mjs';
 import { describeProposal } from './model/money.mjs';
 import { suspensionKey } from './model/undo.mjs';
@@ -136,6 +137,27 @@ undoFailure('undoing more meetings voids an extra match', /^(\/[^:]+)/, (league,
       ...(score ? [`/${key}/table`, `/${key}/stats`] : [`/${key}/table/fixtures`])
     ].some(x => path.startsWith(x))
   )
+);
+
+/** The first legs that the league had awarded, and after which the undo has left a withdrawn team's second leg. */
+function awardsWithSecondLeg({ records: { undo }, matches }) {
+  const before = undo.before[cup].fixtures.fixtures;
+  const added = matches(cup).filter(x => x.leg === 2 && !before.some(y => y.number === x.number));
+  const walkovers = added.filter(x => x.cause === 'TEAM_WITHDREW');
+  return before
+    .filter(x => x.leg === 1 && x.state === 'AWARDED' && x.cause !== 'TEAM_WITHDREW')
+    .filter(x => walkovers.some(y => y.stage === x.stage && y.tie === x.tie));
+}
+
+undoFailure(
+  "an undo that restores an awarded first leg leaves the second leg's walkover",
+  /^(\/[^:]+)/,
+  (league, path) =>
+    awardsWithSecondLeg(league).some(({ home, away }) =>
+      [`/${cup}/fixtures/`, `/${cup}/stats/`, '/cup/', `/teams/${home}/fixtures`, `/teams/${away}/fixtures`].some(x =>
+        path.startsWith(x)
+      )
+    )
 );
 
 /** Whether so many teams had left a division that it could not fill its promotion and relegation places. */

@@ -1,4 +1,5 @@
 // A third of the random tester's fixed seeds.
 import { testPart } from './seeds.mjs';
 
-testPart(3);
+// Seed 158 corrects a withdrawn team's walkover in a two-legged tie, and undoes that.
+testPart(3, [158]);

@@ -12,12 +12,17 @@ export const simulated = { skip: isSanitized && 'the simulator does not run unde
 const seedsInPart = 34;
 const steps = 100;
 
-/** Each part must use every action and invariant. */
-export function testPart(part) {
+/**
+ * Each part must use every action and invariant.
+ * @param {number} part
+ * @param {number[]} [added] Further seeds, which reach states that the others miss.
+ */
+export function testPart(part, added = []) {
   const coverage = new Coverage();
   let hasShrunk = false;
 
-  for (let seed = (part - 1) * seedsInPart + 1; seed <= part * seedsInPart; ++seed) {
+  const seeds = Array.from({ length: seedsInPart }, (_, i) => (part - 1) * seedsInPart + i + 1);
+  for (const seed of [...seeds, ...added]) {
     const { layout, server } = settingOf(seed);
     test(`seed ${seed} keeps every invariant (${layout}, ${server})`, simulated, async () => {
       const outcome = await playSeed(seed, { steps, coverage });
