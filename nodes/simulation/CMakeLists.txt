@@ -25,7 +25,7 @@ touchline_library(world HEADERS actor LEVEL warm FOLDERS life world GENERATED ${
 
 # The test kit, touchline/testing.hpp. It redirects the clock functions of whatever links it (kit/shifted_clocks.cpp), so programs
 # must not.
-touchline_library(testing HEADERS actor LEVEL warm FOLDERS kit LINKS touchline_simulation touchline_views)
+touchline_library(testing HEADERS actor LEVEL warm FOLDERS kit LINKS touchline_views touchline_world)
 foreach(function time gettimeofday clock_gettime timespec_get
     _ZNSt6chrono3_V212system_clock3nowEv _ZNSt6chrono3_V212steady_clock3nowEv)
   target_link_options(touchline_testing INTERFACE LINKER:--wrap=${function})
