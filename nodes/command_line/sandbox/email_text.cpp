@@ -31,8 +31,8 @@ std::string header_of(std::string_view headers, const std::string& name) {
       out += is_wanted ? line : "";
       continue;
     }
-    is_wanted
-      = line.size() >= start.size() && ::strncasecmp(line.data(), start.c_str(), start.size()) == 0;
+    const std::string found{line.substr(0, start.size())};
+    is_wanted = ::strcasecmp(found.c_str(), start.c_str()) == 0;
     if (is_wanted)
       out.append(out.empty() ? "" : ", ").append(line.substr(start.size()));
   }

@@ -141,10 +141,12 @@ void tcp_network::arrive(const packet& x) {
   auto head = x.head;
   head.socket = x.over->ends[receiver].second;
   deliver_(x.over->ends[receiver].first, head, x.bytes);
+  if (x.over->ends[receiver].first != driver)
+    return;
   // The driver reads everything at once.
-  if (auto& count = x.over->unreported_bytes;
-      x.over->ends[receiver].first == driver
-      && (count += std::ssize(x.bytes)) >= consumed_report_bytes)
+  auto& count = x.over->unreported_bytes;
+  count += std::ssize(x.bytes);
+  if (count >= consumed_report_bytes)
     transmit({x.over, receiver, {frame_kind::consumed, 0, std::exchange(count, 0)}},
              time_.now_us());
 }

@@ -5,6 +5,7 @@
 // TOUCHLINE_EARLIER_PROGRAM.
 #include "tests/support/needs.hpp"
 #include "tests/support/paths.hpp"
+#include "tests/support/process.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "touchline/cluster_testing.hpp"
 
@@ -108,10 +109,10 @@ BOOST_AUTO_TEST_CASE(service_returns_after_every_step,
   if (const auto* earlier = std::getenv("TOUCHLINE_EARLIER_PROGRAM")) {
     options.cluster.earlier_program = earlier;
   } else {
-    const auto unpack = "tar -xJf '" + std::string{touchline::paths::source}
-                        + "/tests/data/stored/89018977-three.tar.xz' -C '" + stored.path().string()
-                        + "'";
-    BOOST_REQUIRE(std::system(unpack.c_str()) == 0);
+    process tar{stored,
+                {"/bin/tar", "-xJf", project_file("tests/data/stored/89018977-three.tar.xz"), "-C",
+                 stored.path().string()}};
+    BOOST_REQUIRE(tar.wait().status == 0);
     options.cluster.files = stored.path() / "three";
     options.cluster.name = "stored";
     options.cluster.settings = R"(touchline { encryption { key-file = "storage.key" } })";
