@@ -39,6 +39,22 @@ struct section_summary {
 /// Settings, such as "cluster.tls.key", with the files that they name.
 using named_files = std::vector<std::pair<std::string, std::filesystem::path>>;
 
+struct sandbox_addresses {
+  /// Such as "http://127.0.0.1:40123".
+  std::string page;
+  /// A mail server without TLS or login, whose emails are listed.
+  std::string mail_host;
+  uint16_t mail_port = 0;
+};
+
+/// What an application adds to the configuration of a sandbox.
+struct sandbox_additions {
+  caf::settings values;
+  /// Values and sections, such as "mail.limits", that the operator's file may replace or add. None
+  /// may hold a path, an address or a credential.
+  std::vector<std::string_view> copied;
+};
+
 /// How a program presents itself.
 struct program_details {
   /// Its name in sentences.
@@ -90,6 +106,8 @@ public:
 
   /// The files that a node must be able to read.
   virtual named_files files(const configuration&) const { return {}; }
+
+  virtual sandbox_additions add_to_sandbox(const sandbox_addresses&) const { return {}; }
 
   /// The name of the node role that hosts partitions.
   virtual std::string data_role() const { return "data"; }

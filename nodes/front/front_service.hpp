@@ -68,6 +68,9 @@ public:
 private:
   gateway services_;
   const std::shared_ptr<gateway_hooks> hooks_;
+  /// If the constructor throws, the hooks' jobs must still end before the hooks do.
+  const std::unique_ptr<gateway, void (*)(gateway*)> closes_services_{
+    &services_, [](gateway* x) { x->close(); }};
   message_handler messages_;
   first_account first_;
   std::unique_ptr<event_hub> events_;

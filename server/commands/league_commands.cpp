@@ -8,7 +8,6 @@
 #include "server/commands/fixtures_command.hpp"
 #include "server/commands/forecast_command.hpp"
 #include "server/commands/league_command_line.hpp"
-#include "server/commands/league_sandbox.hpp"
 #include "server/commands/person_commands.hpp"
 #include "server/effects/league_effects.hpp"
 #include "server/settings/league_settings.hpp"
@@ -92,6 +91,19 @@ public:
     return operator_alerts::start_alert_mailer(config, id);
   }
 
+  /// Email is always on, so that the sandbox can list it.
+  sandbox_additions add_to_sandbox(const sandbox_addresses& addresses) const override {
+    caf::settings values;
+    caf::put(values, "mail.server", addresses.mail_host);
+    caf::put(values, "mail.port", int64_t{addresses.mail_port});
+    caf::put(values, "mail.tls", "none");
+    caf::put(values, "mail.address", addresses.page);
+    caf::put(values, "mail.from", "league@sandbox.invalid");
+    return {std::move(values),
+            {"mail.from", "mail.name", "mail.sender-domains", "mail.alerts", "mail.limits",
+             "hosting", "push", "touchline.league-rules", "touchline.sponsors"}};
+  }
+
   std::shared_ptr<node_services> start_services(const configuration& config,
                                                 const task_host& host) const override {
     return start_league_effects(config, host);
@@ -104,5 +116,4 @@ public:
 
 void touchline::add_commands(application& app) {
   app.extend<nodes::program_extension>(std::make_shared<nodes::league_program>());
-  app.extend<sandbox::sandbox_extension>(std::make_shared<nodes::league_sandbox>());
 }

@@ -60,20 +60,21 @@ public:
   league_directory directory{base};
   lookup_cache rules{base, rule_cache_options()};
   hosting_records hosting{base, rules};
+  /// Runs one import or undo at a time.
+  job_queue& imports = base.pools.tenants.add_queue("imports");
+  /// Downloads and loads whole leagues, one at a time.
+  job_queue& league_moves = base.pools.tenants.add_queue("league-moves", max_waiting_league_moves);
+  /// For commands that read a whole league or its accounts, and for their warnings.
+  job_queue& league_reads = base.pools.tenants.add_queue("league-reads", max_waiting_league_reads);
+  /// After the queues to which its checks pass jobs, so that it closes before them.
   write_gate writes{base, hosting};
   publications published{rules, hosting};
   /// For visitors only, because its rules can be stale.
   publications published_by_replicas{rules, hosting, base.replicas.get()};
   league_homes homes{base, directory, consistency::leader, published};
   league_homes homes_by_replicas{base, directory, consistency::replica, published_by_replicas};
-  /// Runs one import or undo at a time.
-  job_queue& imports = base.pools.tenants.add_queue("imports");
   /// Ends a load that is under way.
   std::atomic<bool> is_closing = false;
-  /// Downloads and loads whole leagues, one at a time.
-  job_queue& league_moves = base.pools.tenants.add_queue("league-moves", max_waiting_league_moves);
-  /// For commands that read a whole league or its accounts, and for their warnings.
-  job_queue& league_reads = base.pools.tenants.add_queue("league-reads", max_waiting_league_reads);
   /// Holds back the answers to commands that hide something. See `rules_lease_ms`.
   job_queue& lease_delays = base.pools.lookups.add_queue("lease-delays", max_waiting_short_jobs);
   /// Only for the thread of `people_pool`.

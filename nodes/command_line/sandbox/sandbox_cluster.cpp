@@ -20,9 +20,8 @@ constexpr int64_t election_us = 2'000'000;
 constexpr int64_t start_timeout_us = 120'000'000;
 
 simulated::world_options world_of(const sandbox_plan& plan) {
-  return {.start_ms = actors::system_clock().now_ms(),
-          .folder = plan.folder,
-          .has_secret_randomness = true};
+  return {
+    .start_ms = actors::system_clock().now_ms(), .folder = plan.folder, .holds_real_data = true};
 }
 
 simulated::cluster_plan cluster_of(const sandbox_plan& plan) {

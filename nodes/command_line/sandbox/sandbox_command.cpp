@@ -8,6 +8,7 @@
 #include "nodes/shell/shell.hpp"
 
 #include <CLI/CLI.hpp>
+#include <fmt/format.h>
 
 #include <csignal>
 #include <iostream>
@@ -67,6 +68,16 @@ sign_in open_cluster(sandbox_cluster& cluster) {
   return cluster.create_operator();
 }
 
+void check_room_for_copies(const fs::path& restored, uint32_t copies) {
+  constexpr unsigned mib_bits = 20;
+  const auto needed = fs::file_size(restored / "data.mdb") * copies;
+  if (const auto available = fs::space(restored).available; available < needed)
+    throw std::runtime_error{
+      fmt::format("The other nodes need {} MiB, but the temporary directory has only {} MiB free. "
+                  "Set TMPDIR to a larger disk, or use --nodes 1.",
+                  needed >> mib_bits, available >> mib_bits)};
+}
+
 int run_sandbox(sandbox_arguments& args, const fs::path& folder) {
   std::signal(SIGPIPE, SIG_IGN);
   sandbox_plan plan{folder,
@@ -83,6 +94,7 @@ int run_sandbox(sandbox_arguments& args, const fs::path& folder) {
   const auto restored = folder / nodes::node_name(1);
   if (const auto status = restore_for_sandbox(plan.program, restore_words(args), restored))
     return status;
+  check_room_for_copies(restored, args.node_count - 1);
   auto options = shell_options(plan, restored);
   options.format = nodes::format_named(args.format).value_or(options.format);
   cluster_thread cluster{std::move(plan)};

@@ -10,8 +10,17 @@ namespace touchline::sandbox {
 
 namespace {
 
-caf::settings runtime_settings(const caf::settings& real) {
-  caf::settings out;
+/// Copies those of the values and sections that exist.
+void copy_settings(const caf::settings& from, const std::vector<std::string_view>& names,
+                   caf::settings& to) {
+  for (const auto name : names)
+    if (const std::string path{name}; const auto* value = caf::get_if(&from, path))
+      caf::put(to, path, *value);
+}
+
+caf::settings used_settings(const caf::settings& real, const nodes::sandbox_additions& own) {
+  auto out = own.values;
+  copy_settings(real, own.copied, out);
   copy_settings(real,
                 {"touchline.snapshot-every", "touchline.idle-timeout",
                  "touchline.max-active-entities", "touchline.archive", "touchline.limits",
@@ -47,15 +56,8 @@ std::vector<nodes::host_port> webhook_hosts_of(const caf::settings& real) {
 
 } // namespace
 
-void copy_settings(const caf::settings& from, std::initializer_list<std::string_view> names,
-                   caf::settings& to) {
-  for (const auto name : names)
-    if (const std::string path{name}; const auto* value = caf::get_if(&from, path))
-      caf::put(to, path, *value);
-}
-
 tl::expected<sandbox_settings, std::string> read_sandbox_settings(
-  const std::filesystem::path& file, const sandbox_addresses& addresses) {
+  const std::filesystem::path& file, const nodes::sandbox_addresses& addresses) {
   sandbox_settings out;
   caf::settings real;
   if (!file.empty()) {
@@ -67,8 +69,8 @@ tl::expected<sandbox_settings, std::string> read_sandbox_settings(
     if (auto wrong = read->first_problem())
       return tl::unexpected{std::move(*wrong)};
   }
-  auto used = runtime_settings(real);
-  nodes::extension<sandbox_extension>().add_settings(real, addresses, used);
+  const auto used
+    = used_settings(real, nodes::extension<nodes::program_extension>().add_to_sandbox(addresses));
   out.text = nodes::other_settings(used, {}, {}, 0);
   out.environment = node_variables();
   out.webhook_hosts = webhook_hosts_of(real);

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "nodes/backup/backup_configuration.hpp"
-#include "nodes/command_line/sandbox/sandbox_extension.hpp"
 #include "nodes/configuration/host_port.hpp"
+#include "nodes/configuration/program_extension.hpp"
 
 #include <map>
 #include <vector>
@@ -26,6 +26,6 @@ struct sandbox_settings {
 
 /// `file` may be empty. No file that it names is opened.
 tl::expected<sandbox_settings, std::string> read_sandbox_settings(
-  const std::filesystem::path& file, const sandbox_addresses& addresses);
+  const std::filesystem::path& file, const nodes::sandbox_addresses& addresses);
 
 } // namespace touchline::sandbox

@@ -155,6 +155,9 @@ report run_words(sandbox_cluster& x, const std::vector<std::string>& words) {
 }
 
 report run_command(sandbox_cluster& x, const invocation& how) {
+  if (!x.is_confined())
+    throw std::runtime_error{"A command could write outside the sandbox, because this kernel lacks "
+                             "Landlock. Use Linux 5.19 or later."};
   return run_words(x, how.arguments);
 }
 

@@ -5,6 +5,7 @@
 #include "text/program_name.hpp"
 
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -52,6 +53,9 @@ int run_in_working_folder(const std::function<int(const std::filesystem::path&)>
   if (child > 0)
     return supervise(child, signals);
   ::prctl(PR_SET_PDEATHSIG, SIGTERM);
+  // A core dump would keep the data. Unlike 0, a limit of 1 also stops one that goes to a program.
+  const rlimit no_core{1, 1};
+  ::setrlimit(RLIMIT_CORE, &no_core);
   ::pthread_sigmask(SIG_SETMASK, &earlier, nullptr);
   const auto status = work(std::filesystem::absolute(folder.path()));
   std::cout.flush();

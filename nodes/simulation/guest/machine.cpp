@@ -34,12 +34,12 @@ constinit simulated::dice disk_dice{0};
 constinit int own_process_id = 1;
 constinit int64_t synced_ns = 0;
 constinit bool are_passwords_quick = false;
-constinit bool is_randomness_secret = false;
+constinit bool holds_real_data = false;
 
 /// One number from the dice reveals all others, so secrets come from the kernel.
 uint64_t draw_entropy() {
   auto drawn = entropy_dice.next();
-  if (is_randomness_secret && system_call(SYS_getrandom, &drawn, sizeof drawn, 0) < 0)
+  if (holds_real_data && system_call(SYS_getrandom, &drawn, sizeof drawn, 0) < 0)
     unsupported("a kernel without getrandom");
   return drawn;
 }
@@ -64,7 +64,7 @@ int simulate_sync() {
 
 void start_machine(int process_id, uint64_t seed, int64_t start_options) {
   are_passwords_quick = (start_options & simulated::quick_passwords_bit) != 0;
-  is_randomness_secret = (start_options & simulated::secret_randomness_bit) != 0;
+  holds_real_data = (start_options & simulated::real_data_bit) != 0;
   own_process_id = process_id;
   entropy_dice = simulated::dice{seed};
   disk_dice = simulated::dice{entropy_dice.next()};
@@ -219,12 +219,14 @@ TOUCHLINE_REPLACE(int, msync, void* /*memory*/, size_t /*size*/, int /*flags*/) 
   return simulate_sync();
 }
 
-/// Always half of a terabyte, whatever other programs write.
+/// In a test, half of a terabyte is free, whatever other programs write.
 TOUCHLINE_REPLACE(int, statvfs, const char* path, struct statvfs* out) {
   constexpr unsigned long block_bytes = 4'096;
   constexpr unsigned long blocks = 1UL << 28U;
   if (TOUCHLINE_REAL(statvfs)(path, out) != 0)
     return -1;
+  if (holds_real_data)
+    return 0;
   out->f_bsize = out->f_frsize = block_bytes;
   out->f_blocks = blocks;
   out->f_bfree = out->f_bavail = blocks / 2;

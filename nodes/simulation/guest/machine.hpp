@@ -9,7 +9,7 @@ namespace touchline::guest {
 /// Also makes the kernel refuse to run other programs.
 void start_machine(int process_id, uint64_t seed, int64_t start_options);
 
-/// These bytes follow from the seed, unless the start options ask for secret ones.
+/// These bytes follow from the seed, unless the process holds real data.
 void fill_randomly(void* buffer, size_t size);
 
 /// When the process last finished syncing a file.

@@ -29,7 +29,7 @@ inline constexpr int64_t never = INT64_MAX;
 
 /// The bits of a process's start options. See `world_options`.
 inline constexpr int64_t quick_passwords_bit = 1;
-inline constexpr int64_t secret_randomness_bit = 2;
+inline constexpr int64_t real_data_bit = 2;
 
 /// The comments name the use of `socket`, `first`, `second`, `third` and the bytes.
 enum class frame_kind : uint32_t {

@@ -77,8 +77,10 @@ pid_t spawn_guest(const process_options& options, const std::filesystem::path& f
   auto variables = environment_of(options);
   pid_t child = 0;
   int error = 0;
+  long starter = 0;
   // The process inherits both restrictions from a thread, which cannot get rid of them again.
   std::thread{[&] {
+    starter = ::syscall(SYS_gettid);
     // Addresses can decide the order of a hash table. Some containers refuse this.
     ::personality(ADDR_NO_RANDOMIZE);
     // Even a program that ignored the library would then reach nobody.
@@ -87,6 +89,9 @@ pid_t spawn_guest(const process_options& options, const std::filesystem::path& f
                               pointers_to(words).data(), pointers_to(variables).data())
               : errno;
   }}.join();
+  // The process asks to be killed with its parent. That is this thread until it is entirely gone.
+  while (::syscall(SYS_tgkill, ::getpid(), starter, 0) == 0)
+    std::this_thread::yield();
   posix_spawnattr_destroy(&attributes);
   posix_spawn_file_actions_destroy(&actions);
   if (error != 0)

@@ -139,7 +139,7 @@ uint32_t world::spawn(const process_options& options) {
   auto guest = std::make_unique<guest_process>(options, options_.folder, library_.get());
   const auto number = ++last_process_;
   const auto start_options = (options_.has_quick_passwords ? quick_passwords_bit : 0)
-                             | (options_.has_secret_randomness ? secret_randomness_bit : 0);
+                             | (options_.holds_real_data ? real_data_bit : 0);
   guest->post({frame_kind::start, 0, first_process_id + number,
                static_cast<int64_t>(chance_.next()), start_options});
   running_[number] = {std::move(guest), options.clock.value_or(options.host), now_us(), now_us()};

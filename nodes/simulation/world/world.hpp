@@ -32,8 +32,9 @@ struct world_options {
   std::filesystem::path folder = ".";
   /// Passwords that are set in the simulation are hashed with the least work. They fit only there.
   bool has_quick_passwords = false;
-  /// Keys and tokens cannot be predicted, as real data requires. The run then does not repeat.
-  bool has_secret_randomness = false;
+  /// Keys and tokens cannot be predicted, and processes see how much disk space is really free. The
+  /// run then does not repeat.
+  bool holds_real_data = false;
 };
 
 /// Something that the driver has to know.

@@ -1,4 +1,4 @@
-// The forecast of a cup, from a real node.
+// The forecast of a cup, from a node.
 import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';

@@ -1,12 +1,12 @@
-// A league is deleted in a cluster of three real nodes, and the node that does the work is killed.
+// A league is deleted in a cluster of three nodes, and the node that does the work is killed.
 import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, test } from 'node:test';
-import { eventually, RealCluster } from '../../support/cluster/real_cluster.mjs';
-import { runProgram } from '../../support/machine.mjs';
+import { eventually, pause, RealCluster } from '../../support/cluster/real_cluster.mjs';
+import { machine, runProgram } from '../../support/machine.mjs';
 
 const cluster = new RealCluster({ name: 'deletion' });
 const nodes = [1, 2, 3];
@@ -29,13 +29,16 @@ test('another node finishes the deletion, and no node keeps anything', async () 
     for (const team of ['ash', 'elm'])
       await send('team.create', `league=${league}`, `team=${team}`, `name=${team}`);
   await send('pyramid.delete', 'pyramid=gone', 'confirm=gone', 'grace_days=0');
-  const worker = await eventually(
-    () => nodes.find(id => logOf(id).includes('deleting the league gone')),
-    'the deletion starts'
-  );
+  const workers = () => nodes.filter(id => logOf(id).includes('deleting the league gone'));
+  // The deletion takes only a few simulated milliseconds.
+  for (const end = Date.now() + 60000; workers().length === 0; await pause(1))
+    assert.ok(Date.now() < end, 'the deletion starts');
+  const [worker] = workers();
   cluster.kill(worker);
   const isDone = async () => !(await send('deletion.get', 'pyramid=gone')).includes('stage');
   await eventually(isDone, 'the deletion ends', 90000);
+  // A real node can finish before it is killed.
+  if (machine.simulation) assert.equal(workers().length, 2, 'another node has taken over');
   cluster.startNode(worker);
   await eventually(() => cluster.isReady(worker), 'the node is back', 60000);
   await assert.rejects(send('team.create', 'league=gone.2', 'name=Late'), /has been deleted/);

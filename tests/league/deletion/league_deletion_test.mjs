@@ -7,6 +7,7 @@ import { Server } from '../../support/league/privacy_league.mjs';
 import { accountPath, addAccount, password } from '../../support/league/old_leagues.mjs';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
 import { RealNode } from '../../support/cluster/real_node.mjs';
+import { machine } from '../../support/machine.mjs';
 
 const front = new RealNode('deletion');
 let server;
@@ -105,8 +106,10 @@ test('everything of a joined league goes, even if the server is killed halfway',
   const others = (await addresses()).filter(x => !isOfLeague(x));
   const otherTable = await server.must('op', 'GET', table('pub'));
   await send('pyramid.delete', 'pyramid=u14', 'confirm=u14', 'grace_days=0');
-  for (let stage = ''; !['CLOSING_KEYS', 'ERASING_DATA', 'NO_DELETION'].includes(stage); )
-    stage = await stageOf('u14');
+  let stage = '';
+  while (!['CLOSING_KEYS', 'ERASING_DATA', 'NO_DELETION'].includes(stage)) stage = await stageOf('u14');
+  // A real server can finish between two requests.
+  if (machine.simulation) assert.notEqual(stage, 'NO_DELETION');
   await front.kill();
   await front.start();
   await eventually(async () => (await stageOf('u14')) === 'NO_DELETION', 'the deletion ends');

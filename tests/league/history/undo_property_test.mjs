@@ -1,4 +1,4 @@
-// Random changes to a league on a real server: every undo that the history offers restores the
+// Random changes to a league: every undo that the history offers restores the
 // state, and one that is out of date is refused and changes nothing. TOUCHLINE_SEED repeats a run.
 import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';

@@ -1,4 +1,4 @@
-// Teams that withdraw, move, enter late or take another team's place, on a real server.
+// Teams that withdraw, move, enter late or take another team's place.
 import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';

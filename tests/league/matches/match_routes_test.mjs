@@ -1,4 +1,4 @@
-// Changes across divisions and the importer's questions, through a real server.
+// Changes across divisions and the importer's questions, over HTTP.
 import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';

@@ -1,5 +1,5 @@
 // Leagues that release 0.2.0 stored separately are made public, joined, and taken into their second
-// season, on a real server.
+// season.
 import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';

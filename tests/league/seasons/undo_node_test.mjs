@@ -1,4 +1,4 @@
-// Undoing the start of a season over HTTP, on a real node.
+// Undoing the start of a season over HTTP, on a node.
 import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { once } from 'node:events';

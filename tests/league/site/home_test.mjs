@@ -1,4 +1,4 @@
-// A league's home page and the search, as a real server answers them.
+// A league's home page and the search, as the server answers them.
 import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';

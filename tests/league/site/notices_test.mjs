@@ -1,4 +1,4 @@
-// Notices, the privacy notice and the legal notice on a real server: who reads them, and their history.
+// Notices, the privacy notice and the legal notice: who reads them, and their history.
 import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';

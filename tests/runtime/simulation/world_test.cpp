@@ -16,9 +16,9 @@ constexpr bool can_simulate = false;
 constexpr bool can_simulate = true;
 #endif
 
-std::string race_output(bool has_secret_randomness) {
+std::string race_output(bool holds_real_data) {
   constexpr int64_t hour_us = 3'600'000'000;
-  simulated::world hosts{{.has_secret_randomness = has_secret_randomness}};
+  simulated::world hosts{{.holds_real_data = holds_real_data}};
   const auto process
     = hosts.spawn({std::filesystem::path{paths::build} / "tests" / "awkward_program", {"race"}});
   hosts.run_for(hour_us);

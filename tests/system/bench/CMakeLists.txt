@@ -6,4 +6,4 @@ list(REMOVE_ITEM benchmarks bench_cluster_operator)
 list(JOIN benchmarks " " names)
 target_compile_definitions(benchmark_tests PRIVATE TOUCHLINE_BENCHMARKS="${names}")
 
-touchline_node_test(script_benchmarks_test script_benchmarks_test.mjs LABELS cluster)
+touchline_node_test(script_benchmarks_test script_benchmarks_test.mjs NEEDS bench_workflows LABELS cluster)

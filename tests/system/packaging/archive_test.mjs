@@ -162,3 +162,13 @@ test('the bundled software is listed with versions and licence texts', () => {
   }
   assert.match(read('licences/common-licenses/LGPL-2.1'), /LESSER GENERAL PUBLIC LICENSE/);
 });
+
+test('the sandbox simulates the program behind the launcher', () => {
+  const cwd = folderOf(user);
+  const run = (...words) => execFileSync(path.join(unpacked, 'bin/touchline'), words, { cwd, encoding: 'utf8' });
+  run('send', 'team.create', 'league=town', 'name=Ash', '--id', 'ash', '--data-dir', 'data');
+  run('backup', 'backups', '--data-dir', 'data');
+  const printed = run('sandbox', 'backups', '-c', 'sandbox skip 3d', '-c', 'nodes', '-c', 'send team.list league=town');
+  assert.match(printed, /127\.0\.1\.3:\d+ +active .* 72 h/u);
+  assert.match(printed, /Ash/u);
+});
