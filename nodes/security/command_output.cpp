@@ -1,5 +1,6 @@
 #include "nodes/security/command_output.hpp"
 
+#include "nodes/security/child_process.hpp"
 #include "storage/file_descriptor.hpp"
 
 #include <fcntl.h>
@@ -29,14 +30,7 @@ int spawn_shell(pid_t& child, std::string command, const std::filesystem::path& 
     posix_spawn_file_actions_addchdir_np(&files, folder.c_str());
   // A node blocks and ignores signals, which the command must not inherit.
   posix_spawnattr_t attributes;
-  posix_spawnattr_init(&attributes);
-  sigset_t signals;
-  sigemptyset(&signals);
-  posix_spawnattr_setsigmask(&attributes, &signals);
-  sigfillset(&signals);
-  posix_spawnattr_setsigdefault(&attributes, &signals);
-  posix_spawnattr_setflags(&attributes,
-                           POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETPGROUP);
+  init_spawn_attributes(attributes, POSIX_SPAWN_SETPGROUP);
   std::string shell = "/bin/sh";
   std::string option = "-c";
   const std::array<char*, 4> arguments{shell.data(), option.data(), command.data(), nullptr};

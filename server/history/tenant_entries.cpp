@@ -14,6 +14,7 @@
 #include "actors/runtime/identity/identity.hpp"
 #include "messages/league/privacy/published_results.hpp"
 #include "messages/league/pyramid.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "server/history/change_stream.hpp"
 #include "server/history/notice_entries.hpp"
 #include "server/history/people_entries.hpp"
@@ -30,7 +31,7 @@ namespace {
 /// An approval's changes are listed like those from outside. Once its application has expired, a
 /// league's file no longer tells them apart.
 bool is_from_approval(const Record& record) {
-  return record.cause().from().starts_with("entry/");
+  return kind_of(record.cause().from()) == "entry";
 }
 
 // -- teams and their rules ------------------------------------------------------------------------

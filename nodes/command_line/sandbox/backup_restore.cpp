@@ -3,6 +3,7 @@
 #include "nodes/access/common_options.hpp"
 #include "nodes/command_line/sandbox/confinement.hpp"
 #include "nodes/configuration/settings_environment.hpp"
+#include "nodes/security/child_process.hpp"
 
 #include <sys/prctl.h>
 #include <sys/wait.h>
@@ -24,12 +25,6 @@ std::vector<std::string> variables_for_restore(const std::filesystem::path& fold
   return out;
 }
 
-std::vector<char*> c_strings(std::vector<std::string>& all) {
-  std::vector<char*> out(all.size() + 1);
-  std::ranges::transform(all, out.begin(), [](std::string& x) { return x.data(); });
-  return out;
-}
-
 } // namespace
 
 int restore_for_sandbox(const std::filesystem::path& program, std::vector<std::string> words,
@@ -41,7 +36,7 @@ int restore_for_sandbox(const std::filesystem::path& program, std::vector<std::s
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     ::dup2(STDERR_FILENO, STDOUT_FILENO);
     confine_writes(directory.parent_path());
-    ::execve(program.c_str(), c_strings(words).data(), c_strings(variables).data());
+    ::execve(program.c_str(), nodes::exec_words(words).data(), nodes::exec_words(variables).data());
     ::_exit(nodes::fail("Cannot run " + program.string() + '.'));
   }
   int status = 0;

@@ -2,6 +2,7 @@
 
 #include "nodes/access/common_options.hpp"
 #include "nodes/records/temporary_folder.hpp"
+#include "nodes/security/child_process.hpp"
 #include "text/program_name.hpp"
 
 #include <sys/prctl.h>
@@ -28,8 +29,7 @@ int supervise(pid_t child, const sigset_t& signals) {
   // The child's children are killed with it, but may write for another moment.
   while (::wait(nullptr) > 0)
     continue;
-  constexpr int signal_base = 128;
-  return WIFSIGNALED(status) ? signal_base + WTERMSIG(status) : WEXITSTATUS(status);
+  return nodes::shell_status(status);
 }
 
 } // namespace

@@ -3,6 +3,7 @@
 #include "nodes/command_line/serving/end_signals.hpp"
 #include "nodes/command_line/serving/marked_output.hpp"
 #include "nodes/command_line/serving/run_node.hpp"
+#include "nodes/security/child_process.hpp"
 
 #include <algorithm>
 #include <array>
@@ -231,10 +232,7 @@ private:
     auto command = x.what->command;
     if (!x.was_started)
       command.insert(command.end(), x.what->first_arguments.begin(), x.what->first_arguments.end());
-    std::vector<char*> arguments;
-    for (auto& argument : command)
-      arguments.push_back(argument.data());
-    arguments.push_back(nullptr);
+    const auto arguments = exec_words(command);
     auto parent = ::getpid();
     auto pid = ::fork();
     if (pid == 0)

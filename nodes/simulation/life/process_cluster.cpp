@@ -1,5 +1,8 @@
 #include "nodes/simulation/life/process_cluster.hpp"
 
+#include "nodes/configuration/cluster_configuration.hpp"
+#include "nodes/security/identity_key.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -17,10 +20,6 @@ constexpr int64_t readiness_poll_us = 100'000;
 
 /// For a wait that has its own limit.
 constexpr int64_t unlimited_us = std::numeric_limits<int64_t>::max() / 4;
-
-std::string directory_name(uint32_t node) {
-  return "node-" + std::to_string(node);
-}
 
 /// A configuration must not have a section twice.
 void add_to_section(std::string& text, const std::string& section, const std::string& lines) {
@@ -48,15 +47,15 @@ process_cluster::process_cluster(const world_options& options, cluster_plan plan
 
 /// Paths are relative, so that a run does not depend on the name of its folder.
 void process_cluster::write_configuration() const {
-  std::string nodes;
+  std::string listed;
   for (const auto id : members())
-    nodes += fmt::format("    {{id = {}, host = \"{}\", port = {}, data-directory = \"{}\", "
-                         "roles = [\"data\", \"front\"]}},\n",
-                         id, host_address(id), plan_.port, directory_name(id));
+    listed += fmt::format("    {{id = {}, host = \"{}\", port = {}, data-directory = \"{}\", "
+                          "roles = [\"data\", \"front\"]}},\n",
+                          id, host_address(id), plan_.port, nodes::node_name(id));
   auto text = plan_.settings;
   add_to_section(text, "front", fmt::format("  listen = \"127.0.1.{{id}}:{}\"\n", gateway_port));
   add_to_section(text, "cluster",
-                 fmt::format("  name = \"{}\"\n  nodes = [\n{}  ]\n", plan_.name, nodes));
+                 fmt::format("  name = \"{}\"\n  nodes = [\n{}  ]\n", plan_.name, listed));
   std::ofstream file{folder_ / cluster_file};
   file << text << '\n';
   if (!file.flush())
@@ -95,15 +94,8 @@ void process_cluster::run_for(int64_t us) {
   run_until([] { return false; }, us);
 }
 
-bool process_cluster::settle() {
-  // Shared, because the handler may throw while the world still has the callback.
-  const auto answer = std::make_shared<std::optional<bool>>();
-  world_.when_settled([answer](bool is_settled) { *answer = is_settled; });
-  run_until([&] { return answer->has_value(); }, unlimited_us);
-  return answer->value_or(false);
-}
-
 void process_cluster::skip(int64_t us) {
+  // Shared, because the handler may throw while the world still has the callback.
   const auto is_over = std::make_shared<bool>(false);
   world_.skip(us, [is_over] { *is_over = true; });
   run_until([&] { return *is_over; }, unlimited_us);
@@ -140,13 +132,6 @@ bool process_cluster::is_running(uint32_t node) const {
   return member_at(node).process != 0 && !exit_status(node);
 }
 
-uint32_t process_cluster::node_of(uint32_t process) const {
-  for (const auto& [id, x] : members_)
-    if (x.process == process)
-      return id;
-  return 0;
-}
-
 std::optional<int> process_cluster::exit_status(uint32_t node) const {
   return world_.exit_status(member_at(node).process);
 }
@@ -156,7 +141,7 @@ const std::filesystem::path& process_cluster::program(uint32_t node) const {
 }
 
 std::filesystem::path process_cluster::data_directory(uint32_t node) const {
-  return folder_ / directory_name(node);
+  return folder_ / nodes::node_name(node);
 }
 
 void process_cluster::start(uint32_t node, const std::filesystem::path& program) {
@@ -268,7 +253,7 @@ command_result process_cluster::restore(const std::filesystem::path& backup,
     x.joins = false;
     std::error_code is_missing;
     for (const auto& file : std::filesystem::directory_iterator{data_directory(id), is_missing})
-      if (id != first || file.path().filename() != "identity.key")
+      if (id != first || file.path().filename() != nodes::identity_key_file)
         std::filesystem::remove_all(file.path());
   }
   words.insert(words.begin(), {"restore", backup.string(), "--node", std::to_string(first)});

@@ -61,7 +61,6 @@ public:
   /// Like the world's functions, but they return when they are done.
   bool run_until(const std::function<bool()>& is_done, int64_t limit_us);
   void run_for(int64_t us);
-  bool settle();
   void skip(int64_t us);
 
   // -- nodes --------------------------------------------------------------------------------------
@@ -70,9 +69,6 @@ public:
   std::vector<uint32_t> members() const;
   std::vector<uint32_t> running() const;
   bool is_running(uint32_t node) const;
-
-  /// The member whose process has this number in the world, or 0.
-  uint32_t node_of(uint32_t process) const;
 
   /// Empty while it runs, and before its first start.
   std::optional<int> exit_status(uint32_t node) const;

@@ -1,5 +1,6 @@
 #include "nodes/simulation/world/guest_process.hpp"
 
+#include "nodes/security/child_process.hpp"
 #include "nodes/simulation/guest/call_filter.hpp"
 #include "nodes/simulation/world/program_words.hpp"
 
@@ -46,14 +47,6 @@ std::vector<std::string> environment_of(const process_options& options) {
   return out;
 }
 
-std::vector<char*> pointers_to(std::vector<std::string>& words) {
-  std::vector<char*> out;
-  for (auto& word : words)
-    out.push_back(word.data());
-  out.push_back(nullptr);
-  return out;
-}
-
 /// The process gets `files` as its descriptors 0, 1 and so on.
 pid_t spawn_guest(const process_options& options, const std::filesystem::path& folder,
                   const std::array<int, library_descriptor + 1>& files) {
@@ -66,14 +59,7 @@ pid_t spawn_guest(const process_options& options, const std::filesystem::path& f
   posix_spawn_file_actions_addchdir_np(&actions, (folder / options.folder).c_str());
   // In its own session it has no terminal, and Ctrl-C does not reach it.
   posix_spawnattr_t attributes;
-  posix_spawnattr_init(&attributes);
-  sigset_t signals;
-  sigemptyset(&signals);
-  posix_spawnattr_setsigmask(&attributes, &signals);
-  sigfillset(&signals);
-  posix_spawnattr_setsigdefault(&attributes, &signals);
-  posix_spawnattr_setflags(&attributes,
-                           POSIX_SPAWN_SETSID | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
+  nodes::init_spawn_attributes(attributes, POSIX_SPAWN_SETSID);
   auto variables = environment_of(options);
   pid_t child = 0;
   int error = 0;
@@ -86,7 +72,7 @@ pid_t spawn_guest(const process_options& options, const std::filesystem::path& f
     // Even a program that ignored the library would then reach nobody.
     error = refuse_system_calls({SYS_socket, SYS_connect})
               ? ::posix_spawn(&child, words[0].c_str(), &actions, &attributes,
-                              pointers_to(words).data(), pointers_to(variables).data())
+                              nodes::exec_words(words).data(), nodes::exec_words(variables).data())
               : errno;
   }}.join();
   // The process asks to be killed with its parent. That is this thread until it is entirely gone.
@@ -166,13 +152,12 @@ void guest_process::kill() const {
 }
 
 int guest_process::reap() {
-  constexpr int signal_base = 128;
   int status = 0;
   while (::waitpid(pid_, &status, 0) < 0 && errno == EINTR)
     continue;
   pid_ = 0;
   channel_ = {};
-  return WIFSIGNALED(status) ? signal_base + WTERMSIG(status) : WEXITSTATUS(status);
+  return nodes::shell_status(status);
 }
 
 std::string guest_process::output_file::take() {

@@ -43,7 +43,7 @@ export class Servers {
     this.#kind = kind;
     this.isCluster = kind === 'cluster';
     this.nodeIds = this.isCluster ? [1, 2, 3] : [1];
-    this.#simulation = Simulation.start({ seed, date: startDate });
+    this.#simulation = new Simulation({ seed, date: startDate });
     this.replaceData();
   }
 

@@ -75,10 +75,6 @@ export class Simulation {
     );
   }
 
-  static start(options) {
-    return new Simulation(options);
-  }
-
   /** Kills all processes. */
   async stop() {
     await this.#connection.close();

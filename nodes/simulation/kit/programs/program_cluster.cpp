@@ -1,3 +1,4 @@
+#include "nodes/configuration/cluster_configuration.hpp"
 #include "nodes/records/temporary_folder.hpp"
 #include "nodes/simulation/life/process_cluster.hpp"
 #include "touchline/cluster_testing.hpp"
@@ -47,11 +48,10 @@ std::string output_of(const std::vector<std::string>& words, simulated::command_
 }
 
 size_t configured_replicas(const cluster_options& options) {
-  constexpr uint32_t default_replicas = 3;
   std::smatch found;
   if (std::regex_search(options.settings, found, std::regex{R"([\s{]replicas\s*=\s*(\d+))"}))
     return std::stoul(found[1]);
-  return std::min(default_replicas, options.nodes);
+  return std::min(nodes::default_replicas, options.nodes);
 }
 
 /// Whether the leader of a partition from `partitions --format json` has so many voters.
