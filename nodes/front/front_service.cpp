@@ -4,8 +4,11 @@
 #include "nodes/front/api/gateway_extension.hpp"
 #include "nodes/front/api/openapi.hpp"
 #include "nodes/front/dispatch/request_share.hpp"
+#include "nodes/front/http/packed_text.hpp"
 #include "nodes/front/queries/application_routes.hpp"
 #include "nodes/front/routes/built_in_routes.hpp"
+
+#include <mutex>
 
 namespace touchline::front {
 
@@ -14,6 +17,25 @@ namespace {
 std::shared_ptr<gateway_hooks> start_hooks(gateway& services) {
   auto own = installed_gateway_extension().start(services);
   return own ? own : std::make_shared<gateway_hooks>();
+}
+
+/// The document is made when it is first asked for, because that would take a third of a start.
+void add_openapi_route(route_list& routes, const route_table& table, const std::string& version) {
+  struct lazy_document {
+    std::once_flag once;
+    std::optional<packed_text> text;
+  };
+  auto serve = [&routes, &table, version,
+                document = std::make_shared<lazy_document>()](const shared_exchange& x) {
+    std::call_once(document->once, [&] {
+      document->text.emplace(openapi_document(table, routes, version).dump(), "application/json");
+    });
+    x->is_for_everybody = true;
+    x->respond(document->text->response(x->request));
+  };
+  routes.add({"GET", "/openapi.json", "openapi.json", permission::anyone, serve, outside_api})
+    .is_rate_limited
+    = false;
 }
 
 } // namespace
@@ -36,17 +58,9 @@ front_service::front_service(nodes::league_access& league, const nodes::identity
   add_sign_in_routes(routes_, services_);
   add_event_routes(routes_, services_, *hooks_, *events_);
   add_page_routes(routes_);
-  auto serve_document = [this](const shared_exchange& x) {
-    x->is_for_everybody = true;
-    x->respond(openapi_->response(x->request));
-  };
-  routes_
-    .add({"GET", "/openapi.json", "openapi.json", permission::anyone, serve_document, outside_api})
-    .is_rate_limited
-    = false;
+  add_openapi_route(routes_, services_.routes, version);
   hooks_->add_routes(routes_, messages_);
   route_clash_ = add_application_routes(routes_, services_, *hooks_);
-  openapi_.emplace(openapi_document(services_.routes, routes_, version).dump(), "application/json");
   services_.views.start();
 }
 

@@ -4,7 +4,6 @@
 #include "nodes/front/accounts/first_account.hpp"
 #include "nodes/front/dispatch/dispatcher.hpp"
 #include "nodes/front/events/event_hub.hpp"
-#include "nodes/front/http/packed_text.hpp"
 #include "nodes/front/operations/gateway_actor.hpp"
 #include "nodes/front/subscriptions/subscription_routes.hpp"
 #include "nodes/front/webhooks/webhook_routes.hpp"
@@ -79,7 +78,6 @@ private:
   subscription_routes subscriptions_{routes_, services_, *hooks_};
   webhook_sender webhook_sender_{services_, *hooks_};
   webhook_routes webhooks_{routes_, services_, webhook_sender_};
-  std::optional<packed_text> openapi_;
   dispatcher dispatcher_;
   gateway_actor actor_{services_, *hooks_, *events_};
 };
