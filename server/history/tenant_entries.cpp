@@ -13,6 +13,7 @@
 #include "actors/league/transfer_manager/transfer_manager.hpp"
 #include "actors/runtime/identity/identity.hpp"
 #include "messages/league/privacy/published_results.hpp"
+#include "messages/league/privacy/removed_person.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "server/history/change_stream.hpp"
@@ -131,6 +132,13 @@ void offer_player_undo(history_entry& entry, const history_fact& fact, const Tea
   const auto& before = history_as<Player>(fact.before);
   const auto* present = actors::find_player(team, fact.key);
   const auto* wearer = fact.before ? actors::find_shirt(team, before.shirt_number()) : nullptr;
+  if (!fact.after && !present && is_removed_name(before.name())) {
+    entry.state = HistoryEntry::IRREVERSIBLE;
+    entry.obstacle
+      = phrase("history.player-erased",
+               "This cannot be undone, because the player's details have been erased.");
+    return;
+  }
   if (team.relegated() || (present ? content_hash(0, *present) : 0) != value_of(fact.after))
     return note_overtaken(entry, {});
   if (wearer && wearer != present)

@@ -4,6 +4,7 @@
 #include "actors/league/team_manager/team.hpp"
 #include "actors/league/team_manager/team_phrases.hpp"
 #include "messages/league/clubs/teams.hpp"
+#include "messages/league/privacy/removed_person.hpp"
 #include "messages/league/values.hpp"
 
 #include <algorithm>
@@ -94,7 +95,12 @@ std::optional<refusal> check_new(const TeamState& now, const SquadAdd& message) 
     return refusal{CONFLICT, team_phrases::squad_full(team)};
   if (const auto* other = find_shirt(team, message.player().shirt_number()))
     return shirt_taken_by(team, *other);
-  if (was_let_go(team, message.player()))
+  const auto is_returning = was_let_go(team, message.player());
+  if (is_returning && is_removed_name(message.player().name()))
+    return refusal{CONFLICT,
+                   phrase("player.erased", "This player's details have been erased, so they cannot "
+                                           "return to the squad. Register them as a new player.")};
+  if (is_returning)
     return std::nullopt;
   if (auto wrong = check_given_key(now, message.player().player()))
     return refusal{ALREADY_EXISTS, *wrong};

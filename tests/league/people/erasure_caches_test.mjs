@@ -65,6 +65,23 @@ test('export, audit, flows and the shell read the rewritten streams', async () =
   assert.deepEqual((await server.must('op', 'GET', '/v1/cluster/flows?state=running')).flows, []);
 });
 
+test('the release of an erased player cannot be undone', async () => {
+  const team = `${league}/teams/ash`;
+  const player = await admin('POST', `${team}/players`, { player: { name: 'Kit Fenwick' } });
+  await front.mustRun('person', 'erase', '--league', 'u12', '--name', player.name, '--yes');
+  const [entry] = (await admin('GET', history)).entries.filter(x => x.kind === 'PLAYER');
+  assert.match(entry.text, /^Removed player was released/u);
+  assert.deepEqual([entry.state, entry.undo], ['IRREVERSIBLE', undefined]);
+  assert.match(entry.obstacle, /erased/u);
+
+  // An earlier release offers this request.
+  const undo = { player: { ...player, name: 'Removed player' } };
+  const { status, text } = await server.ask('u12/admin', 'POST', `${team}/players`, undo);
+  assert.equal(status, 409, text);
+  assert.match(text, /erased/u);
+  assert.ok(!(await admin('GET', team)).squad.some(x => x.player === player.player));
+});
+
 test('every undo that History offers works or says why not', async () => {
   const { entries } = await server.must('op', 'GET', `${history}?limit=100`);
   const offered = entries.filter(x => x.state === 'UNDOABLE').map(x => x.id);
