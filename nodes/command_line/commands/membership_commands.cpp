@@ -57,13 +57,46 @@ std::vector<uint32_t> nodes_open_to_rollback(league_access& access) {
   return out;
 }
 
-/// Release 0.4.0 leaves a node's entry in the map as it is after a rollback to the same version.
-cluster::ClusterMap with_running_programs(cluster::ClusterMap map, league_access& access) {
-  for (const auto& status : statuses_through(access))
-    for (auto& node : *map.mutable_node())
-      if (node.id() == status.node().id() && status.node().runtime_revision() == 0)
-        node.clear_runtime_revision();
-  return map;
+/// Why a reachable node prevents the upgrade, whatever the map has recorded about it.
+std::optional<refusal> check_running_programs(cluster::ClusterMap map, league_access& access,
+                                              const cluster::Node& newest) {
+  const auto statuses = statuses_through(access);
+  for (auto& node : *map.mutable_node()) {
+    const auto status
+      = std::ranges::find(statuses, node.id(), [](const auto& x) { return x.node().id(); });
+    const auto& running = status == statuses.end() ? newest : status->node();
+    node.set_version(running.version());
+    node.set_runtime_revision(running.runtime_revision());
+  }
+  const auto finished = cluster::with_finished_upgrade(std::move(map), newest);
+  return finished ? std::nullopt : std::optional{finished.error()};
+}
+
+/// A node that has just restarted needs a moment to reconnect and to put its version into the map,
+/// so only a node that reports an older version is refused at once.
+tl::expected<cluster::Reply, refusal> finish_cluster_upgrade(league_access& access,
+                                                             const cluster::Request& finish,
+                                                             const cluster::Node& newest) {
+  constexpr std::chrono::seconds timeout{20};
+  constexpr std::chrono::milliseconds interval{100};
+  const auto deadline = std::chrono::steady_clock::now() + timeout;
+  cluster::Request question;
+  question.set_map(true);
+  while (true) {
+    auto reply = ask_node(access, question);
+    if (!reply)
+      return reply;
+    // A controller of an older version would finish its own upgrade and report success.
+    if (auto older = check_running_programs(reply->map(), access, newest))
+      return tl::unexpected{std::move(*older)};
+    reply = cluster::with_finished_upgrade(reply->map(), newest).and_then([&](const auto&) {
+      return ask_node(access, finish);
+    });
+    if (reply || (reply.error().code != CONFLICT && reply.error().code != UNAVAILABLE)
+        || std::chrono::steady_clock::now() > deadline)
+      return reply;
+    std::this_thread::sleep_for(interval);
+  }
 }
 
 /// Each node writes the new revision to its data directory a moment after it is committed. Until
@@ -169,17 +202,14 @@ int finish_upgrade(const common_options& options) {
   const auto before = ask_node(**access, question);
   if (!before)
     return fail(before.error().text);
-  // A controller of an older version would finish its own upgrade and report success.
   const auto is_standalone = before->map().cluster().empty();
   cluster::Node newest;
   cluster::describe_program(newest);
-  if (auto finished
-      = cluster::with_finished_upgrade(with_running_programs(before->map(), **access), newest);
-      !finished && !is_standalone)
-    return fail(finished.error().text);
-  cluster::Request wish;
-  wish.set_finish_upgrade(true);
-  if (auto reply = ask_node(**access, wish); !reply)
+  cluster::Request finish;
+  finish.set_finish_upgrade(true);
+  if (auto reply = is_standalone ? ask_node(**access, finish)
+                                 : finish_cluster_upgrade(**access, finish, newest);
+      !reply)
     return fail(reply.error().text);
   if (!is_standalone)
     return confirm_finished_upgrade(

@@ -160,7 +160,7 @@ BOOST_AUTO_TEST_CASE(three_killed_nodes_of_2c41290_have_their_data_go_on_and_are
     return audit.status == 0 && json::parse(audit.out)["messages_on_the_way"] == 0;
   }));
   out({"backup", three / "backups"}, nodes);
-  BOOST_TEST(eventually([&] { return ask({"upgrade", "finish"}, nodes).status == 0; }));
+  out({"upgrade", "finish"}, nodes);
   BOOST_TEST(eventually([&] {
     out({"backup", three / "backups"}, nodes);
     return layouts_in(three / "backups").ends_with('2');

@@ -89,7 +89,7 @@ before(async () => {
   await cluster.start(3, ports);
   await cluster.account('erika', 'operator', password);
   await cluster.actAs('erika', password);
-  await eventually(() => run('upgrade', 'finish').catch(() => ''), 'the upgrade is finished');
+  await run('upgrade', 'finish');
   const player = JSON.stringify({ date_of_birth: jo[1] });
   await send('player.update', 'league=sunday.1', 'team=anchor', 'shirt_number=9', `player=${player}`);
 });

@@ -92,7 +92,7 @@ test('a schedule is added, outlives a wrong clock and a restore, and is removed'
   await eventually(() => !JSON.stringify(diary.shell('nodes')).includes('1.0.0'), 'the new version is known');
   await diary.install(1, '2.0.0', '0 6 * * *');
   assert.match(diary.attempt('shell', '-c', 'inspect cron-schedule/cluster').stderr, /no (entity|records)/iu);
-  await eventually(() => diary.attempt('upgrade', 'finish').status === 0, 'the upgrade is finished');
+  diary.operate('upgrade', 'finish');
   await diary.untilNextRun('2030-01-01 06:00');
 
   diary.setTime('2035-01-01 12:00');

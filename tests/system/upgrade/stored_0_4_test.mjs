@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import path from 'node:path';
 import { test } from 'node:test';
-import { eventually, RealCluster } from '../../support/cluster/real_cluster.mjs';
+import { RealCluster } from '../../support/cluster/real_cluster.mjs';
 import { RealFront } from '../../support/front/real_front.mjs';
 import { formatOf, unpack } from '../../support/league/stored_files.mjs';
 
@@ -78,7 +78,7 @@ test('three killed, encrypted nodes go on, before and after the upgrade is finis
   assert.equal(JSON.parse(await run('send team.get league=sunday.1 team=last-one')).name, 'Last One');
   await run('send team.create --id late league=sunday.1 name=Late');
   await run('shell -c effects');
-  await eventually(() => run('upgrade finish').catch(() => ''), 'upgrade finish');
+  await run('upgrade finish');
   for (const id of ids) cluster.kill(id);
   await Promise.all(ids.map(id => once(cluster.nodes.get(id), 'exit')));
 

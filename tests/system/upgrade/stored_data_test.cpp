@@ -132,8 +132,7 @@ void check_upgrade(const opened& store) {
     BOOST_TEST(refused.err.find(advice) != std::string::npos, refused.err);
   }
   BOOST_TEST(store.out({"nodes"}).find(advice) != std::string::npos);
-  // Each node tells its version within seconds of its start.
-  BOOST_TEST_REQUIRE(eventually([&] { return store({"upgrade", "finish"}).status == 0; }));
+  store.out({"upgrade", "finish"});
   for (auto& command : novelties)
     BOOST_TEST(eventually([&] { return store(command).status == 0; }), command[1]);
   BOOST_TEST(eventually([&] { return store.out({"nodes"}).find(advice) == std::string::npos; }));

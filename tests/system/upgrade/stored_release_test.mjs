@@ -7,7 +7,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, test } from 'node:test';
 import { password, Server } from '../../support/league/privacy_league.mjs';
-import { eventually, RealCluster } from '../../support/cluster/real_cluster.mjs';
+import { RealCluster } from '../../support/cluster/real_cluster.mjs';
 import { RealFront } from '../../support/front/real_front.mjs';
 import { Receiver } from '../../support/front/webhook_receiver.mjs';
 import { playedBy, settles, SmallLeague } from '../../support/league/small_leagues.mjs';
@@ -152,7 +152,7 @@ test('three killed, encrypted nodes go on, and all have the new format when the 
   assert.deepEqual(await killAll(), [8, 8, 8]);
 
   await cluster.start(3, cluster.ports);
-  await eventually(() => run('upgrade finish').catch(() => ''), 'upgrade finish');
+  await run('upgrade finish');
   assert.deepEqual(await killAll(), [10, 10, 10]);
 
   await cluster.start(3, cluster.ports);
