@@ -67,8 +67,8 @@ void port_bridge::take(const simulated::world_event& x) {
   auto& to = at->second;
   if (to.unsent.empty())
     to.last_sent = steady_clock::now();
-  to.unsent += x.bytes;
   to.has_ended = to.has_ended || x.what == kind::ended;
+  to.unsent += to.filter ? to.filter->from_node(x.bytes, to.has_ended, world_.now_ms()) : x.bytes;
   if (to.unsent.size() > max_unsent_bytes)
     close(x.id);
 }
@@ -124,17 +124,26 @@ void port_bridge::accept(const entrance& at) {
     return;
   const int yes = 1;
   ::setsockopt(socket.get(), IPPROTO_TCP, TCP_NODELAY, &yes, sizeof yes);
-  connections_.emplace(world_.connect(simulated::host_address(host), at.port),
-                       connection{std::move(socket)});
+  connections_.emplace(
+    world_.connect(simulated::host_address(host), at.port),
+    connection{std::move(socket), at.adds_banner ? std::optional{banner_filter{}} : std::nullopt});
 }
 
 /// False if the client has closed the connection.
-bool port_bridge::receive(uint32_t inner, const connection& x) {
+bool port_bridge::receive(uint32_t inner, connection& x) {
   std::array<char, size_t{64} * 1'024> buffer{};
   const auto count = ::recv(x.socket.get(), buffer.data(), buffer.size(), 0);
   if (count <= 0)
     return count < 0 && is_temporary_error();
-  world_.send(inner, {buffer.data(), static_cast<size_t>(count)});
+  const std::string_view bytes{buffer.data(), static_cast<size_t>(count)};
+  const auto sent = x.filter ? x.filter->from_client(bytes, world_.now_ms())
+                             : banner_filter::request_bytes{std::string{bytes}};
+  if (!sent.for_node.empty())
+    world_.send(inner, sent.for_node);
+  if (!sent.for_client.empty()) {
+    x.unsent += sent.for_client;
+    x.has_ended = true;
+  }
   return true;
 }
 

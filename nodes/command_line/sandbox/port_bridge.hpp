@@ -1,6 +1,7 @@
 // Carries real TCP connections on loopback into a simulated world.
 #pragma once
 
+#include "nodes/command_line/sandbox/banner_filter.hpp"
 #include "nodes/simulation/world/world.hpp"
 
 #include <chrono>
@@ -37,6 +38,8 @@ public:
     uint16_t port = 0;
     /// Whether it refuses other processes. Nodes without certificates trust their peers.
     bool is_private = false;
+    /// Whether it carries HTTP, whose pages get the sandbox's banner.
+    bool adds_banner = false;
   };
 
   explicit port_bridge(simulated::world& inside) : world_{inside} {}
@@ -54,6 +57,7 @@ public:
 private:
   struct connection {
     storage::file_descriptor socket;
+    std::optional<banner_filter> filter;
     std::string unsent = {};
     std::chrono::steady_clock::time_point last_sent = std::chrono::steady_clock::now();
     /// It is closed when everything has been sent.
@@ -61,7 +65,7 @@ private:
   };
 
   void accept(const entrance& at);
-  bool receive(uint32_t inner, const connection& x);
+  bool receive(uint32_t inner, connection& x);
   void close(uint32_t inner);
 
   simulated::world& world_;

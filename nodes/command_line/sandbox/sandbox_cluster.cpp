@@ -72,7 +72,10 @@ sandbox_cluster::sandbox_cluster(sandbox_plan plan)
     const auto running = nodes_.running();
     return running.empty() ? 0 : running.front();
   };
-  ports_.add({std::move(plan.page), first_running, simulated::gateway_port});
+  ports_.add({.listener = std::move(plan.page),
+              .host = first_running,
+              .port = simulated::gateway_port,
+              .adds_banner = true});
   for (const auto node : nodes_.members()) {
     const auto port = plan.nodes[node - 1].port;
     ports_.add({std::move(plan.nodes[node - 1]), [node] { return node; }, port, true});

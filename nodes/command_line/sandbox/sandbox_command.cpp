@@ -68,14 +68,16 @@ sign_in open_cluster(sandbox_cluster& cluster) {
   return cluster.create_operator();
 }
 
-void check_room_for_copies(const fs::path& restored, uint32_t copies) {
+/// Every node needs a journal, and all but the first need a copy of the data.
+void check_free_space(const fs::path& restored, uint32_t node_count) {
   constexpr unsigned mib_bits = 20;
-  const auto needed = fs::file_size(restored / "data.mdb") * copies;
+  const auto needed = (fs::file_size(restored / "data.mdb") * (node_count - 1))
+                      + (nodes::cluster_limits{}.journal_bytes * node_count);
   if (const auto available = fs::space(restored).available; available < needed)
-    throw std::runtime_error{
-      fmt::format("The other nodes need {} MiB, but the temporary directory has only {} MiB free. "
-                  "Set TMPDIR to a larger disk, or use --nodes 1.",
-                  needed >> mib_bits, available >> mib_bits)};
+    throw std::runtime_error{fmt::format(
+      "The nodes need up to {} MiB more, but the temporary directory has only {} MiB free. "
+      "Set TMPDIR to a larger disk{}.",
+      needed >> mib_bits, available >> mib_bits, node_count > 1 ? ", or use --nodes 1" : "")};
 }
 
 int run_sandbox(sandbox_arguments& args, const fs::path& folder) {
@@ -94,7 +96,7 @@ int run_sandbox(sandbox_arguments& args, const fs::path& folder) {
   const auto restored = folder / nodes::node_name(1);
   if (const auto status = restore_for_sandbox(plan.program, restore_words(args), restored))
     return status;
-  check_room_for_copies(restored, args.node_count - 1);
+  check_free_space(restored, args.node_count);
   auto options = shell_options(plan, restored);
   options.format = nodes::format_named(args.format).value_or(options.format);
   cluster_thread cluster{std::move(plan)};

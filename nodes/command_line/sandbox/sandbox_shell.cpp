@@ -9,6 +9,7 @@
 #include "nodes/simulation/world/program_words.hpp"
 #include "text/counted.hpp"
 
+#include <caf/config_value.hpp>
 #include <fmt/format.h>
 
 #include <csignal>
@@ -162,9 +163,6 @@ report run_command(sandbox_cluster& x, const invocation& how) {
 }
 
 report finish_upgrade(sandbox_cluster& x, const invocation&) {
-  // A node that has just restarted serves before the cluster has recorded its new version.
-  constexpr int64_t announcement_us = 10'000'000;
-  x.nodes().run_for(announcement_us);
   return run_words(x, {"upgrade", "finish"});
 }
 
@@ -173,14 +171,16 @@ report finish_upgrade(sandbox_cluster& x, const invocation&) {
 std::optional<int64_t> skipped_ms(const std::string& text, int64_t now_ms) {
   if (const auto moment = nodes::parse_moment(text))
     return *moment - now_ms;
-  const std::map<std::string, int64_t> units{
-    {"s", 1'000}, {"min", 60'000}, {"h", 3'600'000}, {"d", ms_per_day}};
-  const auto digits = std::min(text.find_first_not_of("0123456789"), text.size());
+  // The configuration's parser knows the units, except days. It is not given the count, because it
+  // does not check for overflow.
+  const auto digits = text.find_last_of("0123456789") + 1;
   const auto count = shell::to_number(text.substr(0, digits));
-  const auto unit = units.find(text.substr(digits));
-  if (!count || unit == units.end())
+  const auto name = text.substr(digits);
+  const auto unit = caf::get_as<caf::timespan>(caf::config_value{name == "d" ? "24h" : '1' + name});
+  if (!count || !unit)
     return std::nullopt;
-  return static_cast<int64_t>(std::min<uint64_t>(*count, UINT32_MAX)) * unit->second;
+  return static_cast<int64_t>(std::min<uint64_t>(*count, UINT32_MAX))
+         * std::chrono::duration_cast<std::chrono::milliseconds>(*unit).count();
 }
 
 report skip_time(sandbox_cluster& x, const invocation& how) {

@@ -47,7 +47,9 @@ void add_http_header(http_text& message, std::string_view line) {
   std::string name{line.substr(0, colon)};
   for (auto& letter : name)
     letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-  message.headers[name] = line.substr(std::min(line.find_first_not_of(": ", colon), line.size()));
+  auto& value = message.headers[name];
+  value.append(value.empty() ? "" : ", ")
+    .append(line.substr(std::min(line.find_first_not_of(": ", colon), line.size())));
 }
 
 std::optional<std::string> http_body(const http_text& head, std::string_view rest, bool has_ended) {
@@ -77,27 +79,38 @@ int http_text::status() const {
   return static_cast<int>(http_number(word(1), 10));
 }
 
-std::string write_http(const http_text& message) {
-  auto headers = message.headers;
-  headers["connection"] = "close";
-  headers["content-length"] = std::to_string(message.body.size());
+std::string write_http_head(const http_text& message) {
   auto out = message.first_line;
-  for (const auto& [name, value] : headers)
+  for (const auto& [name, value] : message.headers)
     out.append(http_line_end).append(name).append(": ").append(value);
-  return out.append(http_line_end).append(http_line_end).append(message.body);
+  return out.append(http_line_end).append(http_line_end);
 }
 
-std::optional<http_text> read_http(std::string_view bytes, bool has_ended) {
+std::string write_http(const http_text& message) {
+  http_text head{message.first_line, message.headers};
+  head.headers["connection"] = "close";
+  head.headers["content-length"] = std::to_string(message.body.size());
+  return write_http_head(head).append(message.body);
+}
+
+std::optional<http_text> cut_http_head(std::string_view& bytes) {
   auto line = cut_http_line(bytes);
   if (!line)
     return std::nullopt;
   http_text out{std::string{*line}};
   while ((line = cut_http_line(bytes)) && !line->empty())
     add_http_header(out, *line);
-  auto body = line ? http_body(out, bytes, has_ended) : std::nullopt;
+  return line ? std::optional{std::move(out)} : std::nullopt;
+}
+
+std::optional<http_text> read_http(std::string_view bytes, bool has_ended) {
+  auto out = cut_http_head(bytes);
+  if (!out)
+    return std::nullopt;
+  auto body = http_body(*out, bytes, has_ended);
   if (!body)
     return std::nullopt;
-  out.body = std::move(*body);
+  out->body = std::move(*body);
   return out;
 }
 

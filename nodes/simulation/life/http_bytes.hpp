@@ -12,7 +12,7 @@ namespace touchline::simulated {
 struct http_text {
   /// Such as "GET /readyz HTTP/1.1" or "HTTP/1.1 200 OK".
   std::string first_line;
-  /// Names are in lower case.
+  /// Names are in lower case. The values of a repeated header are separated by commas.
   std::map<std::string, std::string> headers = {};
   std::string body = {};
 
@@ -23,8 +23,14 @@ struct http_text {
   int status() const;
 };
 
+/// The first line and the headers as they are, with the empty line that ends them.
+std::string write_http_head(const http_text& message);
+
 /// Adds the body's length, and asks the peer to close the connection afterwards.
 std::string write_http(const http_text& message);
+
+/// Removes the first line and the headers from `bytes`. Empty while they are incomplete.
+std::optional<http_text> cut_http_head(std::string_view& bytes);
 
 /// Empty while `bytes` are incomplete. `has_ended` says that the peer sends no more.
 std::optional<http_text> read_http(std::string_view bytes, bool has_ended);

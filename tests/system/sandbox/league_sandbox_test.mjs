@@ -1,6 +1,6 @@
 // An operator tries things on a backup of the demo league, with the real server's configuration.
 import assert from 'node:assert/strict';
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { createECDH, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -11,9 +11,8 @@ import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { builtProgram } from '../../support/built_program.mjs';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
-import { freePorts } from '../../support/free_ports.mjs';
 import { accountPath, Server } from '../../support/league/privacy_league.mjs';
-import { Sandbox, skip } from './sandbox.mjs';
+import { backUpDemo, Sandbox, skip } from './sandbox.mjs';
 
 const program = builtProgram('touchline');
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'touchline-sandbox-test-'));
@@ -77,27 +76,6 @@ async function signedIn(base, account, password) {
 
 const asSecretary = sandbox => signedIn(sandbox.page, secretary, 'millbrook demo');
 
-async function backUpDemo() {
-  const [port] = await freePorts(1, 0);
-  fs.mkdirSync(inFolder('demo'));
-  const demo = spawn(program, ['demo', '--listen', `127.0.0.1:${port}`], {
-    env: { ...process.env, TMPDIR: inFolder('demo') },
-    stdio: ['ignore', 'pipe', 'inherit']
-  });
-  const ended = once(demo, 'close');
-  try {
-    await Promise.race([once(demo.stdout, 'data'), ended]);
-    const data = inFolder('demo', fs.readdirSync(inFolder('demo'))[0]);
-    const backUp = (...words) => execFileSync(program, ['backup', ...words, '--data-dir', data], { cwd: folder });
-    fs.writeFileSync(inFolder('backup.key'), randomBytes(32));
-    backUp('backups');
-    backUp('encrypted', '--key', 'backup.key');
-  } finally {
-    demo.kill();
-    await ended;
-  }
-}
-
 function start(t, words, variables) {
   const sandbox = new Sandbox(program, folder, words, variables);
   t.after(() => sandbox.stop());
@@ -110,7 +88,8 @@ before(async () => {
   await startService('push', '127.0.0.2');
   fs.mkdirSync(inFolder('real'));
   fs.writeFileSync(inFolder('real.conf'), realConfiguration());
-  await backUpDemo();
+  fs.writeFileSync(inFolder('backup.key'), randomBytes(32));
+  await backUpDemo(program, folder, ['backups'], ['encrypted', '--key', 'backup.key']);
 });
 
 after(() => {
@@ -227,7 +206,12 @@ test('time follows the real clock, and can be moved forward', { skip }, async t 
   assert.equal((await sandbox.must('whoami')).may_act, true);
   assert.doesNotMatch(JSON.stringify(await sandbox.must('nodes')), /clock/u);
   assert.match(await sandbox.print('sandbox skip 2020-01-01T10:00'), /Time can only move forward/u);
-  assert.match(await sandbox.print('sandbox skip soon'), /"soon" is not a valid time/u);
+  for (const time of ['soon', '3', 'd', '3 days', '1.5h'])
+    assert.ok((await sandbox.print(`sandbox skip "${time}"`)).includes(`"${time}" is not a valid time`), time);
+  // In nanoseconds, this would overflow to 25 minutes.
+  assert.match(await sandbox.print('sandbox skip 5124096h'), /by up to 1000 days/u);
+  // The units of the configuration are valid too.
+  assert.ok((await sandbox.must('sandbox skip 90000ms')).time_ms >= laterMs + 90000);
 });
 
 test('large requests and responses arrive whole', { skip }, async t => {
@@ -290,6 +274,22 @@ test('a signal leaves nothing behind', { skip }, async t => {
   await once(early.child.stdout, 'data');
   early.child.kill('SIGTERM');
   assert.equal(await early.finished(), 143);
+});
+
+test('a disk without space for all nodes is refused, and one node fits', { skip }, async t => {
+  const disk = inFolder('disk');
+  fs.mkdirSync(disk);
+  if (spawnSync('mount', ['-t', 'tmpfs', '-o', 'size=64m', 'tmpfs', disk]).status !== 0) {
+    t.skip('needs the right to mount a tmpfs');
+    return;
+  }
+  t.after(() => execFileSync('umount', ['--lazy', disk]));
+  const script = [inFolder('backups'), '-c', 'table millbrook.1'];
+  const three = new Sandbox(program, disk, script);
+  assert.equal(await three.finished(), 1, three.output);
+  assert.match(three.output, /The nodes need up to \d+ MiB more, but .* only 6\d MiB free.*--nodes 1/u);
+  const one = new Sandbox(program, disk, [...script, '--nodes', '1']);
+  assert.equal(await one.finished(), 0, one.output);
 });
 
 test('what cannot be opened is refused with a reason', { skip }, async t => {

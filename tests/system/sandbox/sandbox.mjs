@@ -1,12 +1,38 @@
 // `sandbox` as its operator runs it, with a script on standard input.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { isSanitized } from '../../support/build_settings.mjs';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
+import { freePorts } from '../../support/free_ports.mjs';
 
 export const skip = isSanitized && 'the simulator needs a build without sanitizers';
+
+/**
+ * Makes backups of the demo league.
+ * @param {string} program
+ * @param {string} folder The working directory.
+ * @param {...string[]} backups The arguments of each `backup` command.
+ */
+export async function backUpDemo(program, folder, ...backups) {
+  const [port] = await freePorts(1, 0);
+  const temporary = mkdtempSync(path.join(folder, 'demo-'));
+  const demo = spawn(program, ['demo', '--listen', `127.0.0.1:${port}`], {
+    env: { ...process.env, TMPDIR: temporary },
+    stdio: ['ignore', 'pipe', 'inherit']
+  });
+  const ended = once(demo, 'close');
+  try {
+    await Promise.race([once(demo.stdout, 'data'), ended]);
+    const data = path.join(temporary, readdirSync(temporary)[0]);
+    for (const words of backups) execFileSync(program, ['backup', ...words, '--data-dir', data], { cwd: folder });
+  } finally {
+    demo.kill();
+    await ended;
+  }
+}
 
 /** Its answer marks the end of another command's output, and needs no cluster. */
 const endMark = { line: 'help exit', answer: /^\{"command":"exit".*\n/mu };
