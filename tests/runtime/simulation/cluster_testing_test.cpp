@@ -247,8 +247,15 @@ BOOST_AUTO_TEST_CASE(a_rollback_works_until_the_upgrade_is_finished, *needs_simu
                                  {action::finish_upgrade},
                                  {action::roll_back, 2}});
   BOOST_TEST(failed.steps.size() == 7U, failed.report);
-  BOOST_TEST(failed.problem.starts_with("Node 2 exited unexpectedly"), failed.problem);
+  BOOST_TEST(failed.problem == "Node 2 exited unexpectedly, with status 2.");
   BOOST_TEST(failed.report.find("upgraded") != std::string::npos, failed.report);
+}
+
+BOOST_AUTO_TEST_CASE(removing_a_node_waits_for_the_configured_replicas, *needs_simulator) {
+  auto options = booking_releases();
+  options.settings += "\n# replicas = 3\ncluster { replicas = 1 }";
+  program_cluster cluster{options, 1};
+  BOOST_CHECK_NO_THROW(cluster.remove_node(3));
 }
 
 BOOST_AUTO_TEST_CASE(mistakes_are_explained, *needs_simulator) {

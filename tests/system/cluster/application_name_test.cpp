@@ -30,7 +30,8 @@ std::string called_by(const std::string& caller) {
 void check_rejected(const std::vector<std::string>& command, const std::string& owner) {
   const work_folder output;
   const auto x = process{output, command}.wait();
-  BOOST_TEST(x.status == 1, command[1] << ": " << x.err);
+  // After status 2, a service manager does not restart a node.
+  BOOST_TEST(x.status == (command[1] == "node" ? 2 : 1), command[1] << ": " << x.err);
   BOOST_TEST(x.err.find(belongs_to(owner)) != std::string::npos, command[1] << ": " << x.err);
 }
 

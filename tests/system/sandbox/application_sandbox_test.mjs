@@ -57,7 +57,7 @@ test('a new release can be tried, rolled back and finished', { skip }, async t =
 
   await sandbox.must(`sandbox restart --program ${next}`);
   assert.match((await sandbox.must('upgrade finish')).output, /The upgrade is finished/u);
-  assert.match(await sandbox.print(`sandbox restart 2 --program ${released}`), /Node 2 has exited with status 1/u);
+  assert.match(await sandbox.print(`sandbox restart 2 --program ${released}`), /Node 2 has exited with status 2/u);
   await sandbox.must(`sandbox start 2 --program ${next}`);
   assert.deepEqual(await versionsIn(sandbox), ['1.1.0', '1.1.0', '1.1.0']);
   assert.equal(await seatsIn(sandbox), 10);
@@ -66,6 +66,12 @@ test('a new release can be tried, rolled back and finished', { skip }, async t =
 test('a new release can open a backup with the previous one', { skip }, async t => {
   const sandbox = await open(t, next, '--program', released, '--nodes', '1');
   assert.notDeepEqual(await versionsIn(sandbox), ['1.1.0']);
+  // The banner does not depend on the nodes' release, or on what a browser has cached.
+  const etag = (await fetch(sandbox.page)).headers.get('etag');
+  assert.ok(etag);
+  const page = await fetch(sandbox.page, { headers: { accept: 'text/html', 'if-none-match': etag } });
+  assert.match(await page.text(), /<body>.*Nothing is saved or sent.*id="app"/su);
+  assert.deepEqual([page.headers.get('etag'), page.headers.get('cache-control')], [null, 'no-store']);
   await sandbox.must(`sandbox restart --program ${next}`);
   await sandbox.must('upgrade finish');
   assert.deepEqual(await versionsIn(sandbox), ['1.1.0']);

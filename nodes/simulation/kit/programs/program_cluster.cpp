@@ -8,7 +8,6 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <regex>
 #include <set>
 #include <stdexcept>
 
@@ -47,11 +46,12 @@ std::string output_of(const std::vector<std::string>& words, simulated::command_
   return std::move(done.output);
 }
 
-size_t configured_replicas(const cluster_options& options) {
-  std::smatch found;
-  if (std::regex_search(options.settings, found, std::regex{R"([\s{]replicas\s*=\s*(\d+))"}))
-    return std::stoul(found[1]);
-  return std::min(nodes::default_replicas, options.nodes);
+size_t configured_replicas(const std::filesystem::path& folder) {
+  const auto path = folder / simulated::cluster_file;
+  auto file = nodes::settings_file::read_without_environment(path);
+  if (!file)
+    throw std::runtime_error{nodes::problem_in(path, file.error())};
+  return nodes::read_cluster(*file, folder, false).replicas;
 }
 
 /// Whether the leader of a partition from `partitions --format json` has so many voters.
@@ -135,7 +135,7 @@ struct program_cluster::implementation {
 
   /// Until then, the loss of another node could stop a partition.
   void wait_for_new_replicas(uint32_t removed) {
-    const auto count = std::min(configured_replicas(options), nodes.members().size());
+    const auto count = std::min(replicas, nodes.members().size());
     const std::vector<std::string> words{"partitions", "--format", "json"};
     for (const auto end_us = nodes.hosts().now_us() + timeout_us();;) {
       const auto listed = output_of(words, nodes.run(command_host(), words));
@@ -189,6 +189,8 @@ struct program_cluster::implementation {
   cluster_options options;
   touchline::nodes::temporary_folder folder{"touchline-cluster"};
   simulated::process_cluster nodes;
+  /// Read at once, because the default depends on the nodes that create the cluster.
+  size_t replicas = configured_replicas(folder.path());
   /// The nodes that should be running.
   std::set<uint32_t> started;
   /// By "host:port".
@@ -362,7 +364,8 @@ void program_cluster::roll_back(uint32_t node) {
 }
 
 void program_cluster::finish_upgrade() {
-  implementation_->run_with_retries({"upgrade", "finish"});
+  wait_for_service();
+  run({"upgrade", "finish"});
 }
 
 void program_cluster::back_up() {
