@@ -2,39 +2,85 @@
 
 #include "messages/runtime/query_options.pb.h"
 #include "messages/runtime/redact.hpp"
+#include "messages/runtime/workflows.hpp"
 #include "nodes/records/message_json.hpp"
+#include "touchline/detail/entity_adapter.hpp"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
 
+#include <algorithm>
+#include <map>
 #include <string_view>
 #include <unordered_map>
+#include <vector>
 
 namespace touchline::nodes {
 
 namespace {
 
-/// Writes integers, booleans, enums, text and messages. Messages with other fields are left to
-/// `message_json`.
+/// What the writer needs to know about a type. Finding it out takes longer than writing a message.
+struct json_layout {
+  using field_info = google::protobuf::FieldDescriptor;
+
+  explicit json_layout(const google::protobuf::Descriptor& type)
+    : has_secrets{may_hold_secrets(type)},
+      is_supported{type.file()->package() != "google.protobuf"} {
+    for (int i = 0; i < type.field_count(); ++i) {
+      declared.push_back(type.field(i));
+      has_map = has_map || type.field(i)->is_map();
+      is_supported = is_supported && can_write(*type.field(i));
+    }
+    printed = declared;
+    std::ranges::stable_sort(printed, {}, [](const field_info* x) {
+      return x->containing_oneof() && !x->message_type() ? x->number() : 0;
+    });
+  }
+
+  static const json_layout& of(const google::protobuf::Message& message) {
+    thread_local std::unordered_map<const google::protobuf::Descriptor*, json_layout> known;
+    const auto* type = message.GetDescriptor();
+    return known.try_emplace(type, *type).first->second;
+  }
+
+  static bool can_write(const field_info& field) {
+    if (field.is_map())
+      return field.message_type()->map_key()->type() == field_info::TYPE_STRING
+             && field.message_type()->map_value()->type() == field_info::TYPE_STRING;
+    return field.type() != field_info::TYPE_BYTES && field.type() != field_info::TYPE_FLOAT
+           && field.type() != field_info::TYPE_DOUBLE;
+  }
+
+  std::vector<const field_info*> declared;
+  /// In the order of Protobuf's printer, which has the optional scalars last.
+  std::vector<const field_info*> printed;
+  bool has_secrets;
+  bool is_supported;
+  bool has_map = false;
+};
+
+/// Writes integers, booleans, enums, text, maps of text and messages. Messages with other fields
+/// are left to `message_json`.
 class direct_json_writer {
 public:
   using any_message = google::protobuf::Message;
   using field_info = google::protobuf::FieldDescriptor;
 
-  explicit direct_json_writer(std::string& out) : out_{out} {}
+  direct_json_writer(std::string& out, bool is_plain) : out_{out}, is_plain_{is_plain} {}
 
   void write(const any_message& message) {
-    const auto& type = *message.GetDescriptor();
-    if (!is_supported(type)) {
+    const auto& layout = json_layout::of(message);
+    if (!layout.is_supported) {
       out_ += message_json(message);
       return;
     }
+    if (layout.has_map && !is_plain_)
+      return direct_json_writer{out_, true}.write(message);
     const auto& values = *message.GetReflection();
     out_ += '{';
-    for (int i = 0; i < type.field_count(); ++i) {
-      const auto* field = type.field(i);
-      const bool is_null = !field->is_repeated() && field->options().GetExtension(json_null)
-                           && !values.HasField(message, field);
+    for (const auto* field : is_plain_ ? layout.printed : layout.declared) {
+      const bool is_null
+        = !field->is_repeated() && has_option(field, json_null) && !values.HasField(message, field);
       if (!is_null && field->has_presence() && !values.HasField(message, field))
         continue;
       out_.append("\"").append(field->name()).append("\":");
@@ -51,13 +97,8 @@ public:
 private:
   static constexpr int singular = -1;
 
-  static bool is_supported(const google::protobuf::Descriptor& type) {
-    for (int i = 0; i < type.field_count(); ++i)
-      if (const auto* field = type.field(i);
-          field->is_map() || field->type() == field_info::TYPE_BYTES
-          || field->type() == field_info::TYPE_FLOAT || field->type() == field_info::TYPE_DOUBLE)
-        return false;
-    return type.file()->package() != "google.protobuf";
+  bool has_option(const field_info* field, const auto& option) const {
+    return !is_plain_ && field->options().GetExtension(option);
   }
 
   void close(char bracket) {
@@ -71,6 +112,12 @@ private:
     out_ += '"';
     for (const char c : text) {
       const auto code = static_cast<unsigned char>(c);
+      // The letters of the characters from \b to \r. JSON has none for \v.
+      if (c >= '\b' && c <= '\r' && c != '\v') {
+        out_ += '\\';
+        out_ += std::string_view{"btnvfr"}[code - size_t{'\b'}];
+        continue;
+      }
       if (code < ' ' || c == '<' || c == '>') {
         out_ += "\\u00";
         out_ += digits[code / digits.size()];
@@ -84,10 +131,30 @@ private:
     out_ += '"';
   }
 
+  void write_map(const any_message& x, const field_info* field) {
+    std::map<std::string, std::string> sorted;
+    const auto& type = *field->message_type();
+    for (int item = 0; item < x.GetReflection()->FieldSize(x, field); ++item) {
+      const auto& entry = x.GetReflection()->GetRepeatedMessage(x, field, item);
+      sorted[entry.GetReflection()->GetString(entry, type.map_key())]
+        = entry.GetReflection()->GetString(entry, type.map_value());
+    }
+    out_ += '{';
+    for (const auto& [key, value] : sorted) {
+      write_text(key);
+      out_ += ':';
+      write_text(value);
+      out_ += ',';
+    }
+    close('}');
+  }
+
   void write_field(const any_message& x, const google::protobuf::Reflection& values,
                    const field_info* field) {
     if (!field->is_repeated())
       return write_value(x, values, field, singular);
+    if (field->is_map())
+      return write_map(x, field);
     out_ += '[';
     for (int item = 0; item < values.FieldSize(x, field); ++item)
       write_value(x, values, field, item);
@@ -125,12 +192,12 @@ private:
       case field_info::CPPTYPE_INT64:
         write_scalar(std::to_string(is_single ? values.GetInt64(x, field)
                                               : values.GetRepeatedInt64(x, field, item)),
-                     field->options().GetExtension(json_number));
+                     has_option(field, json_number));
         break;
       case field_info::CPPTYPE_UINT64:
         write_scalar(std::to_string(is_single ? values.GetUInt64(x, field)
                                               : values.GetRepeatedUInt64(x, field, item)),
-                     field->options().GetExtension(json_number));
+                     has_option(field, json_number));
         break;
       case field_info::CPPTYPE_BOOL:
         out_ += (is_single ? values.GetBool(x, field) : values.GetRepeatedBool(x, field, item))
@@ -149,33 +216,42 @@ private:
       case field_info::CPPTYPE_STRING:
         write_scalar(is_single ? values.GetStringReference(x, field, &scratch)
                                : values.GetRepeatedStringReference(x, field, item, &scratch),
-                     field->options().GetExtension(json_embedded));
+                     has_option(field, json_embedded));
         break;
       default:
         write_part(is_single ? values.GetMessage(x, field)
                              : values.GetRepeatedMessage(x, field, item),
-                   field->options().GetExtension(json_embedded));
+                   has_option(field, json_embedded));
     }
     if (out_.back() != ',')
       out_ += ',';
   }
 
   std::string& out_;
+  bool is_plain_;
 };
+
+std::string write_json(const google::protobuf::Message& message, bool is_plain) {
+  if (json_layout::of(message).has_secrets)
+    return message_json(message);
+  std::string out;
+  direct_json_writer{out, is_plain}.write(message);
+  return out;
+}
 
 } // namespace
 
 std::string direct_json(const google::protobuf::Message& message) {
-  // Searching a type for secrets takes longer than writing a small message.
-  thread_local std::unordered_map<const google::protobuf::Descriptor*, bool> has_secrets;
-  const auto [known, is_new] = has_secrets.try_emplace(message.GetDescriptor());
-  if (is_new)
-    known->second = may_hold_secrets(*known->first);
-  if (known->second)
-    return message_json(message);
-  std::string out;
-  direct_json_writer{out}.write(message);
-  return out;
+  return write_json(message, false);
+}
+
+std::string plain_json(const google::protobuf::Message& message) {
+  return has_payloads(message) ? message_json(message) : write_json(message, true);
+}
+
+bool has_payloads(const google::protobuf::Message& message) {
+  const auto* file = message.GetDescriptor()->file();
+  return file == WorkflowState::descriptor()->file() || file == EntityReply::descriptor()->file();
 }
 
 } // namespace touchline::nodes

@@ -43,11 +43,14 @@ json to_json(const flow_summary& x, int64_t now_ms) {
 
 json to_json(const flow_counts& counts) {
   auto out = json::object();
-  for (auto& [name, x] : counts)
-    out[name] = {{"completed", x.by_state[0]},
-                 {"running", x.by_state[1]},
-                 {"overdue", x.by_state[2]},
-                 {"lost_a_step", x.lost}};
+  // An initializer list would build an array for each field, and there are hundreds of flows.
+  for (auto& [name, x] : counts) {
+    auto& count = out[name];
+    count["completed"] = x.by_state[0];
+    count["running"] = x.by_state[1];
+    count["overdue"] = x.by_state[2];
+    count["lost_a_step"] = x.lost;
+  }
   return out;
 }
 
@@ -78,7 +81,8 @@ json flow_json(const flow_story& story, int64_t now_ms) {
 }
 
 json flows_json(const flow_page& page, int64_t now_ms) {
-  json out{{"counts", to_json(page.counts)}, {"flows", json::array()}, {"next", nullptr}};
+  json out{{"flows", json::array()}, {"next", nullptr}};
+  out["counts"] = to_json(page.counts);
   for (const auto& x : page.flows)
     out["flows"].push_back(to_json(x, now_ms));
   if (page.next)

@@ -3,6 +3,7 @@
 #include "messages/runtime/payload.hpp"
 #include "messages/runtime/redact.hpp"
 #include "messages/runtime/workflows.hpp"
+#include "nodes/records/direct_json.hpp"
 #include "touchline/detail/entity_adapter.hpp"
 
 #include <google/protobuf/util/json_util.h>
@@ -25,11 +26,6 @@ bool print_stable_json(const google::protobuf::Message& message,
            types.get(), "type.googleapis.com/" + std::string{type.full_name()},
            stable_bytes(message), &out, options)
     .ok();
-}
-
-bool has_payloads(const google::protobuf::Message& message) {
-  const auto* file = message.GetDescriptor()->file();
-  return file == WorkflowState::descriptor()->file() || file == EntityReply::descriptor()->file();
 }
 
 /// Replaces the bytes of each payload in `shown`, the JSON of `message`, by their fields.

@@ -7,7 +7,6 @@
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/front/http/problem.hpp"
 #include "nodes/records/direct_json.hpp"
-#include "nodes/records/message_json.hpp"
 
 #include <google/protobuf/text_format.h>
 
@@ -77,7 +76,7 @@ std::string filled(const route& x, const Message* body, const Message& message) 
 } // namespace
 
 std::string answer_json(const Message& body) {
-  auto text = nodes::message_json(body);
+  auto text = nodes::plain_json(body);
   if (body.GetDescriptor() != AccountDetails::descriptor())
     return text;
   auto account = nlohmann::ordered_json::parse(text);

@@ -8,6 +8,7 @@
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/json_response.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
+#include "nodes/records/flow_json.hpp"
 #include "nodes/reports/cluster_reports.hpp"
 #include "nodes/reports/dead_letter_reports.hpp"
 #include "nodes/reports/flow_reports.hpp"
@@ -204,8 +205,12 @@ cluster_resource::result cluster_resource::show_flows(const operator_request& ho
   if (!what)
     return wrong_question(INVALID_ARGUMENT,
                           "`after` must be the value of `next` from the previous page.", "after");
-  return data_of_report(reports::flows_report({nodes::background_store_of(services_.access)}, *what,
-                                              services_.time.now_ms()));
+  // The report would also lay out its tables.
+  const auto now_ms = services_.time.now_ms();
+  const auto page = nodes::list_flows(nodes::background_store_of(services_.access), *what, now_ms);
+  if (!page)
+    return data_of_report(reports::read_failure(page.error()));
+  return nodes::flows_json(*page, now_ms);
 }
 
 cluster_resource::result cluster_resource::show_state(const operator_request& how) {

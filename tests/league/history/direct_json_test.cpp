@@ -1,4 +1,4 @@
-// The JSON writer of the history routes against Protobuf's.
+// The gateway's JSON writer against Protobuf's.
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
@@ -6,6 +6,7 @@
 #include "messages/league/administration/leagues.pb.h"
 #include "messages/league/administration/undo.pb.h"
 #include "messages/league/matches/schedules.pb.h"
+#include "messages/runtime/catalogue.hpp"
 #include "nodes/records/direct_json.hpp"
 #include "nodes/records/message_json.hpp"
 
@@ -20,12 +21,18 @@ using field_info = google::protobuf::FieldDescriptor;
 /// Gives each field a value, and each list two.
 void fill(google::protobuf::Message& x, int depth) {
   const auto& to = *x.GetReflection();
-  const std::string text = "a \"b\" \\ <c>\n\x01 – é,";
+  const std::string text = "a \"b\" \\ <c>\b\t\n\v\f\r\x01 – é,";
   for (int i = 0; i < 2 * x.GetDescriptor()->field_count(); ++i) {
     const auto* field = x.GetDescriptor()->field(i / 2);
     const auto is_list = field->is_repeated();
-    if (field->is_map())
+    if (field->is_map()) {
+      auto& entry = *to.AddMessage(&x, field);
+      fill(entry, 0);
+      if (const auto* key = field->message_type()->map_key();
+          key->type() == field_info::TYPE_STRING)
+        entry.GetReflection()->SetString(&entry, key, i % 2 == 0 ? "z" : text);
       continue;
+    }
     switch (field->cpp_type()) {
       case field_info::CPPTYPE_INT32:
         is_list ? to.AddInt32(&x, field, -i) : to.SetInt32(&x, field, -i);
@@ -85,6 +92,29 @@ BOOST_AUTO_TEST_CASE(direct_json_gives_the_same_value_as_protobuf) {
                      == nlohmann::json::parse(nodes::message_json(*x)).dump(),
                    x->GetTypeName() << " at depth " << depth);
       }
+}
+
+BOOST_AUTO_TEST_CASE(plain_json_gives_the_same_text_as_protobuf_for_every_reply) {
+  size_t replies = 0;
+  for (const auto& info : catalogue_data::messages())
+    for (const int depth : {-1, 0, 4}) {
+      if (!info.reply_descriptor)
+        continue;
+      const std::unique_ptr<google::protobuf::Message> x{
+        google::protobuf::MessageFactory::generated_factory()
+          ->GetPrototype(info.reply_descriptor)
+          ->New()};
+      if (depth >= 0)
+        fill(*x, depth);
+      ++replies;
+      // Later versions have another printer, with another order of fields.
+      const auto comparable = [](const std::string& text) {
+        return GOOGLE_PROTOBUF_VERSION < 4'022'000 ? text : nlohmann::json::parse(text).dump();
+      };
+      BOOST_TEST(comparable(nodes::plain_json(*x)) == comparable(nodes::message_json(*x)),
+                 x->GetTypeName() << " at depth " << depth);
+    }
+  BOOST_TEST(replies > 300U);
 }
 
 BOOST_AUTO_TEST_CASE(a_map_is_written_in_the_order_of_its_keys) {
