@@ -25,6 +25,15 @@ inline constexpr int64_t consumed_report_bytes = socket_window_bytes / 4;
 inline constexpr uint32_t first_host_address = 0x7f'00'01'00;
 inline constexpr uint32_t loopback_address = 0x7f'00'00'01;
 
+/// The least time that a packet takes.
+inline constexpr int64_t min_latency_us = 50;
+
+/// Like a network card, a host takes packets in batches. That saves turns.
+constexpr int64_t next_interrupt_us(int64_t arrival_us) {
+  constexpr int64_t interval_us = 250;
+  return (arrival_us + interval_us - 1) / interval_us * interval_us;
+}
+
 inline constexpr int64_t never = INT64_MAX;
 
 /// The bits of a process's start options. See `world_options`.
@@ -50,6 +59,9 @@ enum class frame_kind : uint32_t {
   connect,
   /// To the process: a new socket, the socket that listens, the peer's address, and its port.
   accept,
+  /// To the process: a socket, and its peer, which is in the same process. The simulator does not
+  /// see their frames again.
+  pair,
   /// The rest go from a socket to its peer.
   data,
   /// So many bytes have been read.

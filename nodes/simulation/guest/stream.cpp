@@ -1,6 +1,7 @@
 #include "nodes/simulation/guest/stream.hpp"
 
 #include "nodes/simulation/guest/real_calls.hpp"
+#include "nodes/simulation/guest/scheduler.hpp"
 
 #include <poll.h>
 
@@ -17,6 +18,23 @@ using simulated::socket_window_bytes;
 std::map<uint32_t, stream*>& open_streams() {
   static auto* const streams = new std::map<uint32_t, stream*>;
   return *streams;
+}
+
+struct own_packet {
+  int64_t arrival_ns;
+  frame head;
+  std::string bytes;
+};
+
+/// Oldest first, and never destroyed. The sockets' windows limit their size.
+std::deque<own_packet>& own_packets() {
+  static auto* const packets = new std::deque<own_packet>;
+  return *packets;
+}
+
+void send_to_own_process(const frame& head, std::string_view bytes) {
+  const auto us = simulated::next_interrupt_us((now_ns() / ns_per_us) + simulated::min_latency_us);
+  own_packets().push_back({us * ns_per_us, head, std::string{bytes}});
 }
 
 uint32_t next_stream_id() {
@@ -41,6 +59,7 @@ std::pair<std::shared_ptr<stream>, std::shared_ptr<stream>> stream::make_pair() 
   auto other = std::make_shared<stream>();
   one->partner_ = other->id_;
   other->partner_ = one->id_;
+  one->is_immediate_ = other->is_immediate_ = true;
   one->stage_ = other->stage_ = stage::connected;
   return {one, other};
 }
@@ -62,10 +81,25 @@ void stream::dispatch(const frame& head, std::string_view bytes) {
   }
 }
 
+int64_t stream::next_own_packet_ns() {
+  return own_packets().empty() ? never : own_packets().front().arrival_ns;
+}
+
+bool stream::dispatch_own_packets() {
+  auto has_arrived = false;
+  for (; next_own_packet_ns() <= now_ns(); own_packets().pop_front()) {
+    dispatch(own_packets().front().head, own_packets().front().bytes);
+    has_arrived = true;
+  }
+  return has_arrived;
+}
+
 void stream::send(frame head, std::string_view bytes) {
   head.socket = partner_ != 0 ? partner_ : id_;
-  if (partner_ != 0)
+  if (is_immediate_)
     dispatch(head, bytes);
+  else if (partner_ != 0)
+    send_to_own_process(head, bytes);
   else
     post(head, bytes);
 }
@@ -74,6 +108,8 @@ void stream::take(const frame& head, std::string_view bytes) {
   if (head.kind == frame_kind::connect) {
     stage_ = stage::connected;
     local.port = static_cast<uint16_t>(head.first);
+  } else if (head.kind == frame_kind::pair) {
+    partner_ = static_cast<uint32_t>(head.first);
   } else if (head.kind == frame_kind::data) {
     input_.erase(0, std::exchange(input_read_, 0)).append(bytes);
   } else if (head.kind == frame_kind::consumed) {

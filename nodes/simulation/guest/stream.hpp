@@ -30,6 +30,12 @@ public:
   /// Passes a frame from the simulator to its socket.
   static void dispatch(const frame& head, std::string_view bytes);
 
+  /// When the next packet arrives that the process has sent to itself, or `never`.
+  static int64_t next_own_packet_ns();
+
+  /// Passes those that have arrived to their sockets. False if there are none.
+  static bool dispatch_own_packets();
+
   uint32_t readiness() override;
   ssize_t read(std::span<char> into) override;
   ssize_t write(std::span<const char> bytes) override;
@@ -58,6 +64,8 @@ private:
   stage stage_ = stage::fresh;
   /// The id of the other end, if it is in this process.
   uint32_t partner_ = 0;
+  /// Unlike a TCP connection, a pipe or a socket pair has no latency.
+  bool is_immediate_ = false;
   std::string input_;
   size_t input_read_ = 0;
   int64_t unreported_bytes_ = 0;

@@ -45,17 +45,24 @@ void await_resume() {
   }
 }
 
+/// False if nothing was due.
+bool deliver_what_is_due() {
+  const auto has_fired = fire_alarms();
+  return stream::dispatch_own_packets() || has_fired;
+}
+
 void pass_time(int64_t deadline_ns) {
-  if (fire_alarms())
+  if (deliver_what_is_due())
     return;
-  const auto wake_us = with_slack(rounded_up_us(std::min(deadline_ns, next_alarm_ns())));
+  const auto wake_us = with_slack(
+    rounded_up_us(std::min({deadline_ns, next_alarm_ns(), stream::next_own_packet_ns()})));
   if (wake_us < horizon_us && !has_posted()) {
     advance_to(wake_us * ns_per_us);
   } else {
     post({frame_kind::idle, 0, rounded_up_us(now_ns()), wake_us, rounded_up_us(last_sync_ns())});
     await_resume();
   }
-  fire_alarms();
+  deliver_what_is_due();
 }
 
 [[gnu::constructor]] void start_process() {

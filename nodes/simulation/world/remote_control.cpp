@@ -71,7 +71,10 @@ public:
     else if (verb == "wait")
       world_.after(amount("us"), [this, id = number("id")] { tell("done", id); });
     else if (verb == "skip")
-      world_.skip(amount("us"), [this, id = number("id")] { tell("done", id); });
+      world_.skip(
+        amount("us"), [this, id = number("id")] { tell("done", id); },
+        request.contains("steps") ? number_in(request, "steps", 1, max_skip_steps)
+                                  : max_skip_steps);
     else if (verb == "settle")
       world_.when_settled(
         [this, id = number("id")](bool is_quiet) { tell(is_quiet ? "done" : "busy", id); },

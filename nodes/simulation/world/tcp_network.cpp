@@ -9,11 +9,7 @@ namespace touchline::simulated {
 
 namespace {
 
-constexpr int64_t min_latency_us = 50;
 constexpr int64_t max_latency_us = 300;
-
-/// Like a network card, a host takes packets in batches. That saves turns.
-constexpr int64_t interrupt_interval_us = 250;
 
 /// A slow link delivers a large write in parts of this size.
 constexpr size_t segment_bytes = size_t{16} * 1'024;
@@ -126,7 +122,7 @@ void tcp_network::transmit(packet x, int64_t at_us) {
   at_us += way.state.delay_us
            + (is_fixed ? min_latency_us : chance_.between(min_latency_us, max_latency_us));
   if (!is_fixed)
-    at_us += (interrupt_interval_us - (at_us % interrupt_interval_us)) % interrupt_interval_us;
+    at_us = next_interrupt_us(at_us);
   auto& arrival_us = x.over->last_arrival_us[x.sender];
   arrival_us = std::max(arrival_us, at_us);
   time_.after(arrival_us - time_.now_us(), [this, sent = std::move(x)] { arrive(sent); });
@@ -178,9 +174,17 @@ void tcp_network::answer_connect(const packet& x) {
   sockets_[opened.ends[1]] = {x.over, 1};
   const auto source_port = free_port(from);
   const auto source = from == driver || from == to ? loopback_address : first_host_address + from;
-  transmit({x.over, 1, {frame_kind::connect, 0, source_port}}, time_.now_us());
   deliver_(found->first, {frame_kind::accept, last_accepted_, found->second, source, source_port},
            to == driver ? opened.target + ':' + std::to_string(port) : "");
+  const auto [process, socket] = opened.ends[0];
+  if (process != found->first || !opened.is_open[0])
+    return transmit({x.over, 1, {frame_kind::connect, 0, source_port}}, time_.now_us());
+  // A node's gateway connects to its own node. Each of their packets would cost a turn.
+  deliver_(process, {frame_kind::connect, socket, source_port}, "");
+  deliver_(process, {frame_kind::pair, socket, last_accepted_}, "");
+  deliver_(process, {frame_kind::pair, last_accepted_, socket}, "");
+  for (const auto& end : opened.ends)
+    sockets_.erase(end);
 }
 
 void tcp_network::set_link(uint32_t from, uint32_t to, const link_state& state) {

@@ -16,7 +16,6 @@ constexpr int64_t us_per_ms = 1'000;
 constexpr int64_t first_process_id = 5'000'000;
 
 constexpr int64_t min_skip_step_us = 3'600'000'000;
-constexpr int64_t max_skip_steps = 24;
 
 /// After a suspension, nodes may have to reconnect and elect leaders before they write again.
 constexpr int64_t quiet_after_skip_us = 1'200'000;
@@ -112,8 +111,8 @@ void world::check_settled(std::function<void(bool)> then, int64_t quiet_us, int6
     after(left_us, [=, this, next = std::move(then)] { check_settled(next, quiet_us, limit_us); });
 }
 
-void world::skip(int64_t us, std::function<void()> then) {
-  const auto steps = std::clamp<int64_t>(us / min_skip_step_us, 1, max_skip_steps);
+void world::skip(int64_t us, std::function<void()> then, int64_t max_steps) {
+  const auto steps = std::clamp<int64_t>(us / min_skip_step_us, 1, max_steps);
   when_settled([this, until_us = now_us() + us, steps, next = std::move(then)](bool) {
     skip_steps(until_us, steps, next);
   });

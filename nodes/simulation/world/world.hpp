@@ -17,6 +17,9 @@ namespace touchline::simulated {
 /// Longer than any delay between a record and what follows from it, such as a partition's tick.
 inline constexpr int64_t default_quiet_us = 300'000;
 
+/// A skip wakes the hosts at most this often.
+inline constexpr int64_t max_skip_steps = 24;
+
 /// Processes that keep writing for this long have not settled.
 inline constexpr int64_t max_settle_us = 120'000'000;
 
@@ -90,9 +93,9 @@ public:
   void when_settled(std::function<void(bool)> then, int64_t quiet_us = default_quiet_us);
 
   /// Lets a long time pass quickly, and then calls `then`. All hosts are suspended together, and
-  /// woken at up to 24 even intervals of an hour or more to do what has become due. It can take
-  /// some seconds longer than `us`.
-  void skip(int64_t us, std::function<void()> then);
+  /// woken at up to `max_steps` even intervals of an hour or more to do what has become due. It
+  /// can take some seconds longer than `us`.
+  void skip(int64_t us, std::function<void()> then, int64_t max_steps = max_skip_steps);
 
   /// Sets a host's time of day wrong by so much, or right with 0.
   void shift_clock(uint32_t host, int64_t ms);

@@ -19,7 +19,7 @@ import {
   wrongMeetings
 } from './model/matches.mjs';
 import { tableFaults } from './model/tables.mjs';
-import { differences, indexed, listDifferences, without } from './model/values.mjs';
+import { cached, differences, indexed, listDifferences, without } from './model/values.mjs';
 import { viewFaults } from './model/views.mjs';
 
 const inEachDivision = findProblems => league =>
@@ -52,15 +52,18 @@ function repeatedPlayers(league) {
   return without(keys, new Set(keys));
 }
 
-function teamPageFaults(list, { now }) {
+const faultsOfPage = cached((list, { team, fixtures }) => {
   const counts = x => !['VOID', 'REMOVED'].includes(x.state);
   const summary = matches => indexed(matches.filter(counts), 'number', x => [x.home, x.away, x.date]);
-  return activeTeams(list)
-    .filter(team => team in now.teams)
-    .flatMap(team =>
-      differences(summary(list.fixtures.filter(x => involves(x, team))), summary(now.teams[team].fixtures), [], team)
-    );
-}
+  return differences(summary(list.fixtures.filter(x => involves(x, team))), summary(fixtures), [], team);
+});
+
+const teamPageFaults = (list, { now }) =>
+  activeTeams(list).flatMap(team => (team in now.teams ? faultsOfPage(list, now.teams[team]) : []));
+
+const faultsOfViews = cached((list, ...views) => viewFaults(list.json, ...views.map(x => x.text)));
+const faultsOfDepartures = cached(departureFaults);
+const faultsOfTable = cached(tableFaults);
 
 /** Looks at one competition in each step, in turn. */
 async function publicViewFaults({ client, competitions, matches, path, season, step }) {
@@ -69,15 +72,16 @@ async function publicViewFaults({ client, competitions, matches, path, season, s
   const addresses = ['', '.csv', '.ics'].map(x => path(key, `/fixtures${x}`));
   addresses.push(`/league/${key}/${season}/fixtures?all=1`);
   const replies = await Promise.all(addresses.map(x => client.call('GET', x, undefined, visitor)));
-  const [list, ...views] = replies;
   // A season without dates has no calendar. If a match does have a date, viewFaults reports its missing event.
   const refused = replies.filter(x => !x.ok && x.json?.phrase?.code !== 'export.no-fixtures').map(x => x.line);
-  return refused.length > 0 ? refused : viewFaults(list.json, ...views.map(x => x.text)).map(x => `${key}: ${x}`);
+  return refused.length > 0 ? refused : faultsOfViews(...replies).map(x => `${key}: ${x}`);
 }
 
 const standing = {
-  [invariant('tables follow from results')]: inEachDivision((list, { now }, key) => tableFaults(list, now[key].table)),
-  [invariant('matches follow departures')]: inEachDivision(departureFaults),
+  [invariant('tables follow from results')]: inEachDivision((list, { now }, key) =>
+    faultsOfTable(list, now[key].table)
+  ),
+  [invariant('matches follow departures')]: inEachDivision(list => faultsOfDepartures(list)),
   [invariant('a complete season has nothing to play')]: inEachDivision(({ complete, fixtures }) =>
     fixtures.filter(x => complete && isLeagueMatch(x) && isOpen(x)).map(describe)
   ),

@@ -1,7 +1,7 @@
 // The league under test, as its secretary sees it: what the server shows now, and ways to change and check it.
 import { Client, secretary } from './client.mjs';
 import { Faults, invariant, knownFailureOf } from './findings.mjs';
-import { differences, indexed, only, unless } from './model/values.mjs';
+import { cached, differences, indexed, only, unless } from './model/values.mjs';
 import { Random } from './random.mjs';
 import { addedReads, readListeners } from './reads.mjs';
 
@@ -19,12 +19,6 @@ const retryPausesMs = [50, 500, 2500];
 
 /** Only a fault makes a flow take about this long. */
 const maxFlowMs = 30000;
-
-/** An answer that has not changed is the same object, and so must be whatever is derived from it. */
-function cached(derive) {
-  const results = new WeakMap();
-  return answer => results.get(answer) ?? results.set(answer, derive(answer)).get(answer);
-}
 
 const withoutRemovedMatches = cached(x => ({ ...x, fixtures: (x.fixtures ?? []).filter(y => y.state !== 'REMOVED') }));
 

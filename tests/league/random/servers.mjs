@@ -10,6 +10,11 @@ export const startDate = '2027-01-06T09:00Z';
 /** A cluster must serve requests again this long after a link has broken. */
 const failoverMs = 5000;
 
+// Heartbeats make an idle second of a cluster as expensive as several commands. So it is woken less often while days
+// pass, and the league waits for a command's flows but not for the later housekeeping.
+const clusterSkipSteps = 3;
+const clusterQuietMs = 20;
+
 const configurationFile = 'touchline.conf';
 const httpPort = 8080;
 
@@ -50,9 +55,9 @@ export class Servers {
   request = request => this.#simulation.request(baseOf(this.gateway), request);
   now = () => this.#simulation.now();
   pause = ms => this.#simulation.pause(ms);
-  skip = ms => this.#simulation.skip(ms);
+  skip = ms => this.#simulation.skip(ms, this.isCluster ? clusterSkipSteps : undefined);
   emails = () => this.#simulation.emails;
-  settle = () => this.#simulation.settle();
+  settle = () => this.#simulation.settle(this.isCluster ? clusterQuietMs : undefined);
   eventually = (isTrue, what) => this.#simulation.eventually(isTrue, what);
 
   get isHealthy() {

@@ -93,9 +93,9 @@ export class Simulation {
     await this.#timer({ do: 'wait', us: Math.round(ms * 1000) });
   }
 
-  /** Lets hours or years pass. Whatever becomes due meanwhile is done, in up to 24 steps. */
-  async skip(ms) {
-    await this.#timer({ do: 'skip', us: Math.round(ms * 1000) });
+  /** Lets hours or years pass. Whatever becomes due meanwhile is done, in up to `steps` steps, by default 24. */
+  async skip(ms, steps) {
+    await this.#timer({ do: 'skip', us: Math.round(ms * 1000), steps });
   }
 
   /** Waits until no process has synced a file for `quietMs`, by default long enough for all that follows from a command. */

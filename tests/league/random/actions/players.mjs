@@ -28,7 +28,7 @@ async function erase(league) {
   if (!(await league.send('POST', path, { confirm: player })).ok) return false;
   await league.eventually(async () => (await league.client.get(path)).stage !== 'ERASURE_ORDERED', 'the erasure');
   await league.read();
-  const mentions = new RegExp(`.{0,80}${name}\\b`, 'g');
+  const mentions = new RegExp(`${name}\\b.{0,160}`, 'g');
   await league.check(
     erasureRemovesName,
     async () => JSON.stringify([league.now, await league.history(200)]).match(mentions) ?? []

@@ -143,8 +143,10 @@ export class FineBook {
 
   /** @param {{fixtures: object, desk: object}} reads One competition's. */
   followCompetition(key, season, today, reads) {
-    const before = this.#seen.get(`${key} ${season}`)?.facts ?? {};
-    const seen = { key, season, today, tariff: tariffOf(reads.desk.rules), facts: factsOf(reads, before) };
+    const last = this.#seen.get(`${key} ${season}`);
+    if (last?.reads.fixtures === reads.fixtures && last.reads.desk === reads.desk) return;
+    const before = last?.facts ?? {};
+    const seen = { key, season, today, reads, tariff: tariffOf(reads.desk.rules), facts: factsOf(reads, before) };
     this.#seen.set(`${key} ${season}`, seen);
     this.cancel(x => x.key === key && x.season === season && !hasCause(x, seen.facts[x.number]));
     for (const [number, facts] of Object.entries(seen.facts))

@@ -6,7 +6,8 @@ const shown = x => String(JSON.stringify(x)).slice(0, 250);
 /** One line for each place where two values differ, apart from the fields named in `ignored`. */
 export function differences(wanted, found, ignored = [], at = '') {
   if (wanted === found) return [];
-  const below = key => differences(wanted[key], found[key], ignored, `${at}/${key}`);
+  const below = key =>
+    wanted[key] === found[key] ? [] : differences(wanted[key], found[key], ignored, `${at}/${key}`);
   if (isObject(wanted) && isObject(found))
     return Object.keys({ ...wanted, ...found })
       .filter(x => !ignored.includes(x))
@@ -33,6 +34,19 @@ export const listDifferences = (wanted, found) => [
   ...without(wanted, found).map(x => `missing: ${x}`),
   ...without(found, wanted).map(x => `unexpected: ${x}`)
 ];
+
+/**
+ * Remembers a function's results by the identity of its arguments, which must be objects. An answer that has not
+ * changed is the same object, so whatever is derived from it stays the same object too, and is computed only once.
+ */
+export function cached(derive) {
+  const root = { below: new WeakMap() };
+  return (...answers) => {
+    let node = root;
+    for (const x of answers) node = node.below.get(x) ?? node.below.set(x, { below: new WeakMap() }).get(x);
+    return (node.result ??= derive(...answers));
+  };
+}
 
 export const only = (object, fields) => Object.fromEntries(fields.map(x => [x, object?.[x]]));
 
