@@ -2,10 +2,12 @@
 // Plays random seasons in the simulator, and checks invariants after each action (docs/reference/testing.md).
 //
 //   tools/random-leagues.mjs [--seeds 10] [--first-seed N] [--steps 100] [--logs FOLDER] [--counts] [--no-shrink]
+//                            [--twins order|load|undo]
 //
 // The first seed is random by default. --steps is the number of actions in each seed. --logs saves each seed's commands,
 // and --counts prints how often each action, command and invariant was used. A broken seed is shrunk and printed as a
-// test, unless --no-shrink is given. Exits with 1 if a seed is broken.
+// test, unless --no-shrink is given. --twins compares each seed with a twin, and neither logs nor shrinks.
+// Exits with 1 if a seed is broken.
 import { randomInt } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -23,13 +25,16 @@ function readOptions() {
     'first-seed': text(String(randomInt(1000, 1e9))),
     steps: text('100'),
     logs: text(''),
+    twins: text(''),
     counts: { type: 'boolean' },
     'no-shrink': { type: 'boolean' }
   };
   try {
     return parseArgs({ options }).values;
   } catch (error) {
-    return fail(`${error.message}\nThe options are --seeds, --first-seed, --steps, --logs, --counts and --no-shrink.`);
+    return fail(
+      `${error.message}\nThe options are --seeds, --first-seed, --steps, --logs, --twins, --counts and --no-shrink.`
+    );
   }
 }
 
@@ -44,6 +49,11 @@ process.env.TOUCHLINE_BINARY_DIR ??= fileURLToPath(new URL('../build', import.me
 const { actions } = await import('../tests/league/random/actions/all.mjs');
 const { Coverage } = await import('../tests/league/random/findings.mjs');
 const { explain, playSeed } = await import('../tests/league/random/runner.mjs');
+const twins = values.twins && (await import('../tests/league/random/twins.mjs'));
+if (twins && !twins.twinProperties.includes(values.twins))
+  fail(`--twins must be one of ${twins.twinProperties.join(', ')}.`);
+const play = twins ? twins.playTwins.bind(null, values.twins) : playSeed;
+const shrinks = !twins && !values['no-shrink'];
 
 // The current seed ends first, so that its temporary folder is removed.
 let isInterrupted = false;
@@ -52,11 +62,11 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => (isInterr
 const coverage = new Coverage();
 let held = 0;
 for (let seed = firstSeed; seed < firstSeed + seeds; ++seed) {
-  const outcome = await playSeed(seed, { steps, coverage, logFolder: values.logs });
+  const outcome = await play(seed, { steps, coverage, logFolder: values.logs });
   if (isInterrupted) process.exit(2);
   if (outcome.broken.length === 0) ++held;
   if (outcome.broken.length === 0) console.log(`Seed ${seed} holds.`);
-  else console.log(values['no-shrink'] ? `Seed ${seed} is broken:\n${outcome.report}` : await explain(outcome));
+  else console.log(shrinks ? await explain(outcome) : `Seed ${seed} is broken:\n${outcome.report}`);
 }
 const gaps = values.counts ? [...coverage.counts(), ...coverage.gaps(Object.keys(actions))] : coverage.refusals();
 console.log([...gaps, ...coverage.knownFailures(), `${held} of ${seeds} seeds hold.`].join('\n'));

@@ -61,8 +61,7 @@ export const identityOf = player => only(player, ['team', 'player', 'name']);
 export const namedPlayers = (league, team) => league.players(team).filter(x => x.name.startsWith('Pat'));
 
 /** Up to three cards. Each team's first two players get them all, so that yellow cards add up. */
-export function anyCards(league, match) {
-  const { random } = league;
+export function anyCards(league, match, random = league.random) {
   const players = teamsOf(match).flatMap(x => namedPlayers(league, x).slice(0, 2));
   const cardFor = x => ({ ...identityOf(x), kind: random.chance(0.65) ? 'YELLOW' : 'RED' });
   return random.sample(players, random.below(4)).map(cardFor);

@@ -1,6 +1,9 @@
-// Faults of undo that are not fixed yet. Most arise because an undo is taken for a new change, and is judged without
-// what the undone change discarded. Each entry allows only the differences that its own cause explains.
+// Faults that are not fixed yet. Most arise because an undo is taken for a new change, and is judged without what the
+// undone change discarded. Each entry allows only the differences that its own cause explains.
+import { followsOldCards } from './actions/discipline.mjs';
+import { chargesThisSeason, nextSeasonsTeams } from './actions/entries.mjs';
 import { undoRestores } from './actions/history.mjs';
+import { largeAmount, reversesWriteOff, smallAmount, staysPaid, undoesOwnFine } from './actions/linked_entries.mjs';
 import { fineBookOf } from './actions/money.mjs';
 import { isRepeatable, undoRestores as rolloverIsRestored } from './actions/rollover.mjs';
 import { knownFailure } from './findings.mjs';
@@ -177,3 +180,20 @@ undoFailure(
   (league, season) => season > league.season,
   isRepeatable
 );
+
+knownFailure("the new season ignores a change to last season's cards", {
+  invariant: followsOldCards,
+  matches: (problem, { records }) => problem.endsWith(`, found ${records.carriedBefore}`)
+});
+
+const leavesBalances = (name, invariant, balances) =>
+  knownFailure(name, { invariant, matches: problem => problem.endsWith(`, found "${balances}"`) });
+
+leavesBalances('a write-off outlives its charge if the team owes more', reversesWriteOff, [largeAmount - smallAmount]);
+leavesBalances('undoing a waived fine cancels an equal one', undoesOwnFine, [0]);
+leavesBalances("a club keeps the advance payment of a leaving team's fee", staysPaid, [-smallAmount, smallAmount]);
+
+knownFailure("all teams include next season's", {
+  invariant: chargesThisSeason,
+  matches: (problem, league) => nextSeasonsTeams(league).some(x => problem === `${x} are charged`)
+});

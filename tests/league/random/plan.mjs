@@ -1,5 +1,6 @@
 // Chooses the steps of a seed: two seasons of random actions, bursts of rulings on one match, and faults.
 import { actions } from './actions/all.mjs';
+import { actions as linkedEntries } from './actions/linked_entries.mjs';
 import { cup } from './league.mjs';
 import { involves, isOpen, teamsOf } from './model/matches.mjs';
 import { Random } from './random.mjs';
@@ -29,6 +30,9 @@ const afterthoughts = ['undo a withdrawal', 'undo any change', 'move a team back
 const clusterFaults = ['kill a node', 'cut off a node', 'break a link', 'slow down a link'];
 const tasks = ['restart', 'crash', 'have an outage', 'compact', 'back up and restore', 'download and upload'];
 
+/** One seed in so many goes on into a third season. */
+const epilogueInterval = 4;
+
 const weighted = weights => Object.entries(weights).flatMap(([name, weight]) => Array(weight).fill(name));
 const weightsOf = fits =>
   Object.fromEntries(Object.entries(actions).map(([name, x]) => [name, fits(x) ? x.weight : 0]));
@@ -40,11 +44,16 @@ export class Plan {
   #run;
   #league;
   #random;
+  #undoChance;
   /** The faults that are still to come. */
   #faults;
 
-  /** @param {import('./runner.mjs').Run} run */
-  constructor(run) {
+  /**
+   * @param {import('./runner.mjs').Run} run
+   * @param {{undoChance?: number}} [options] How often a step is undone at once.
+   */
+  constructor(run, { undoChance = 0.3 } = {}) {
+    this.#undoChance = undoChance;
     this.#run = run;
     this.#league = run.league;
     this.#random = new Random(run.setting.seed, 'plan');
@@ -57,7 +66,7 @@ export class Plan {
   }
 
   /** @returns {Promise<boolean | undefined>} Whether it was accepted, or nothing if it found nothing to act on. */
-  async #step(action, { prefers, undoChance = 0.3 } = {}) {
+  async #step(action, { prefers, undoChance = this.#undoChance } = {}) {
     const undo = !actions[action].isCompound && this.#random.chance(undoChance);
     const isAccepted = await this.#run.step({ number: this.#number + 1, action, undo }, prefers);
     this.#number = this.#run.steps.at(-1)?.number ?? 0;
@@ -166,6 +175,16 @@ export class Plan {
     await this.#step('start the next season');
   }
 
+  /** Actions that need a prepared state. They come last, so that adding one does not change a seed's other steps. */
+  async #playEpilogue() {
+    await this.#step('apply to enter the league', { prefers: x => x === 'NEXT_SEASON' });
+    await this.#step('approve an application');
+    await this.#step('charge all teams');
+    await this.#finishSeason();
+    if (await this.#step('start the next season')) await this.#step("change last season's red cards");
+    for (const name of Object.keys(linkedEntries)) await this.#step(name);
+  }
+
   /** @param {number} count The number of the league's steps. A run can have a few more, so that its seasons end. */
   async play(count) {
     const closingSteps = 7;
@@ -174,5 +193,6 @@ export class Plan {
     await this.#playSeason(count - closingSteps);
     await this.#step('play all remaining matches');
     await this.#randomSteps(count - this.#leagueSteps, x => x.afterSeason);
+    if (this.#run.setting.seed % epilogueInterval === 0) await this.#playEpilogue();
   }
 }

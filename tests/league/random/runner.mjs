@@ -80,8 +80,12 @@ export class Run {
     }
     await this.#check(action);
     if (undo && league.faults.size === 0) await this.#undo(step);
-    if (league.faults.size > 0) throw new Broken();
+    this.stopIfBroken();
     return isAccepted;
+  }
+
+  stopIfBroken() {
+    if (this.league.faults.size > 0) throw new Broken();
   }
 
   async #runAction(undo) {

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { actions } from './actions/all.mjs';
+import { actions as linkedEntries } from './actions/linked_entries.mjs';
 import { Coverage, invariant, minRefusals } from './findings.mjs';
 import { explain, playCase, playSeed } from './runner.mjs';
 import { simulated } from './seeds.mjs';
@@ -49,6 +50,26 @@ test('a failure shrinks to its cause, on a single server', simulated, async t =>
   assert.match(
     text,
     /server: 'front',\n *steps: \[\n *\/\/ POST \S+\/results .*\n.*number: 2, action: 'award a match'/
+  );
+});
+
+test('the faults in the accounts and in carried suspensions are found', simulated, async () => {
+  const names = ['apply to enter the league', 'approve an application', 'charge all teams'];
+  names.push('play all remaining matches', 'start the next season', "change last season's red cards");
+  const wanted = caseOf([...names, ...Object.keys(linkedEntries)]);
+  wanted.steps[0].picks = ['NEXT_SEASON'];
+  const coverage = new Coverage();
+  assert.equal((await playCase(wanted, { coverage })).report, '');
+  // When one of them is fixed, remove it here and from known_failures.mjs.
+  assert.deepEqual(
+    [...coverage.known.keys()],
+    [
+      "all teams include next season's",
+      "the new season ignores a change to last season's cards",
+      'a write-off outlives its charge if the team owes more',
+      'undoing a waived fine cancels an equal one',
+      "a club keeps the advance payment of a leaving team's fee"
+    ]
   );
 });
 

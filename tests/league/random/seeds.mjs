@@ -5,12 +5,14 @@ import { isSanitized } from '../../support/build_settings.mjs';
 import { actions } from './actions/all.mjs';
 import { Coverage } from './findings.mjs';
 import { explain, playSeed, settingOf } from './runner.mjs';
+import { playTwins, twinProperties } from './twins.mjs';
 
 /** The options of a test that needs the simulator. */
 export const simulated = { skip: isSanitized && 'the simulator does not run under a sanitizer' };
 
 const seedsInPart = 34;
 const steps = 100;
+const twinSteps = 50;
 
 /**
  * Each part must use every action and invariant.
@@ -33,6 +35,11 @@ export function testPart(part, added = []) {
       assert.fail(await explain(outcome));
     });
   }
+
+  for (const property of twinProperties)
+    test(`seed ${part} and its twin agree (${property})`, simulated, async () => {
+      assert.equal((await playTwins(property, part, { steps: twinSteps, coverage })).report, '');
+    });
 
   test('every action and command was accepted, and every invariant was checked', simulated, t => {
     for (const line of coverage.knownFailures()) t.diagnostic(line);

@@ -8,6 +8,7 @@ import { actions as files } from './files.mjs';
 import { actions as fines } from './fines.mjs';
 import { actions as history } from './history.mjs';
 import { actions as joining } from './joining.mjs';
+import { actions as linkedEntries } from './linked_entries.mjs';
 import { actions as liveScores } from './live_scores.mjs';
 import { actions as matches } from './matches.mjs';
 import { actions as money } from './money.mjs';
@@ -44,6 +45,7 @@ export const actions = {
   ...fines,
   ...history,
   ...joining,
+  ...linkedEntries,
   ...liveScores,
   ...matches,
   ...money,

@@ -1,6 +1,7 @@
 // The same results and cards give the same league, in any order and after any corrected or undone mistake.
 import { anyCards, anyScore, unplayedMatch } from '../choices.mjs';
 import { invariant } from '../findings.mjs';
+import { cup } from '../league.mjs';
 import { isBetweenPlayingTeams, isLeagueMatch, isOpen } from '../model/matches.mjs';
 import { debtsOf } from '../model/undo.mjs';
 import { differences, only } from '../model/values.mjs';
@@ -30,6 +31,7 @@ function clerkFor(league, key, { match, score, cards }) {
     remove: () => inSeason('DELETE', `/results/${number}`),
     show: shown => inSeason('POST', '/match-reports', { number, cards: shown }),
     change: body => inSeason('PATCH', `/fixtures/${number}`, body),
+    withdraw: () => inSeason('POST', '/withdrawals', { team: match.home, results_stand: number % 2 === 0 }),
     undo: async kind => send(...undoOf(league, (await league.history(1, kind))[0]))
   };
 }
@@ -89,17 +91,48 @@ function anyFacts(league, match) {
   return { match, score: anyScore(league), cards: anyCards(league, match) };
 }
 
+/** What must not depend on the way in which results and cards were entered. */
+export const outcomeOf = (league, keys) => ({
+  ...Object.fromEntries(keys.map(key => [key, only(league.now[key], ['table', 'stats'])])),
+  suspensions: suspensions(league).sort(),
+  debts: debtsOf(league.now.money)
+});
+
+const undoneWithdrawal = inTurn(x => x.withdraw(), undo('TEAM_WITHDRAWN'), enter);
+
+/**
+ * Enters most results of all competitions, with their cards.
+ * @param {import('../random.mjs').Random} [mistakes] Chooses an order and detours. Without it, they go in by date.
+ */
+export async function enterSeason(league, mistakes) {
+  const { random } = league;
+  // A division's last match stays open, so that its play-offs do not begin.
+  const matchesOf = key => league.matches(key).slice(0, key === cup ? undefined : -1);
+  const isDecisive = ({ score }) => isWalkover(score) || score.home !== score.away;
+  const clerks = league.competitions
+    .flatMap(key =>
+      matchesOf(key)
+        .filter(x => x.date && x.leg < 2 && random.chance(0.7))
+        .map(x => clerkFor(league, key, anyFacts(league, x)))
+        .filter(x => key !== cup || isDecisive(x))
+    )
+    .sort((a, b) => a.match.date.localeCompare(b.match.date));
+  for (const x of mistakes?.shuffled(clerks) ?? clerks) {
+    await (mistakes?.chance(0.5) ? mistakes.pick([...Object.values(detours), undoneWithdrawal]) : enter)(x);
+    const wrongCards = mistakes?.chance(0.3) ? anyCards(league, x.match, mistakes) : [];
+    if (wrongCards.length > 0) await x.show(wrongCards);
+    if (wrongCards.length + x.cards.length > 0) await x.show(x.cards);
+  }
+  await league.read();
+}
+
 /** Enters the facts directly, removes them, and enters them again in the opposite order and with mistakes. */
 async function takeDetours(league) {
   const { random } = league;
   const { key } = unplayedMatch(league, league.divisions);
   const clerks = untouchedMatches(league, key).map(x => clerkFor(league, key, anyFacts(league, x)));
   const showRight = x => x.show(x.cards);
-  const outcome = () => ({
-    ...only(league.now[key], ['table', 'stats']),
-    suspensions: suspensions(league).sort(),
-    debts: debtsOf(league.now.money)
-  });
+  const outcome = () => outcomeOf(league, [key]);
   for (const x of clerks) await inTurn(enter, showRight)(x);
   await league.read();
   const wanted = outcome();

@@ -1,12 +1,15 @@
 // Cards and suspensions.
 import { anyCards, anyCompetition, anyMatch, identityOf, namedPlayers, playedMatch } from '../choices.mjs';
 import { invariant } from '../findings.mjs';
-import { isLeagueMatch } from '../model/matches.mjs';
+import { involves, isLeagueMatch } from '../model/matches.mjs';
 import { differences } from '../model/values.mjs';
+import { NothingToChoose } from '../random.mjs';
 import { award, doesWhatItSays } from './matches.mjs';
+import { fineBookOf } from './money.mjs';
 import { forMatchWork, sendAs } from './roles.mjs';
 
 const walkoversServe = invariant('a conceded walkover serves a suspension only if the rules say so');
+export const followsOldCards = invariant("a carried suspension follows last season's cards");
 
 /** The suspensions that a player's own division knows of. */
 function suspensionsOf({ divisions, now }, { player, team }) {
@@ -88,6 +91,43 @@ async function awardDuringSuspension(league) {
   return true;
 }
 
+const matchesLeft = list => list.reduce((sum, x) => sum + x.left, 0);
+
+/** Adds a red card to a team's last match of the previous season, or rescinds it. It may be refused, as a result is. */
+async function changeOldCards(league) {
+  const { client, random, rollover } = league;
+  const hasResult = league.competitions.some(key => league.matches(key).some(x => x.score));
+  if (!rollover || rollover.season === league.season || hasResult) throw new NothingToChoose();
+  const { now: old, homes } = rollover.ended;
+  const lastMatch = team =>
+    old[homes[team]].fixtures.fixtures
+      .filter(x => involves(x, team) && x.score)
+      .sort((a, b) => `${a.date} ${a.time}`.localeCompare(`${b.date} ${b.time}`))
+      .at(-1);
+  const hasStayed = x => old.teams[x.team]?.squad.some(y => y.player === x.player);
+  const candidates = namedPlayers(league).filter(x => hasStayed(x) && lastMatch(x.team)?.state === 'PLAYED');
+  const cardsOf = ({ team }) =>
+    old[homes[team]].desk.sheets.find(x => x.number === lastMatch(team).number)?.cards ?? [];
+  const wasSentOff = x => cardsOf(x).some(y => y.player === x.player && y.kind === 'RED');
+  const player = random.pick(candidates.some(wasSentOff) ? candidates.filter(wasSentOff) : candidates);
+  const others = cardsOf(player).filter(x => x.player !== player.player);
+  const cards = wasSentOff(player) ? others : [...others, { ...identityOf(player), kind: 'RED' }];
+
+  const key = homes[player.team];
+  const path = rest => `/v1/leagues/${key}/seasons/${rollover.season}${rest}`;
+  const unserved = desk => matchesLeft(desk.suspensions.filter(x => x.player === player.player));
+  const carried = () => matchesLeft(suspensionsOf(league, player));
+  const [before, oldDesk] = [carried(), await client.get(path('/desk'))];
+  await league.send('POST', path('/match-reports'), { number: lastMatch(player.team).number, cards });
+  const desk = await client.get(path('/desk'));
+  fineBookOf(league).followCompetition(key, rollover.season, league.today, { ...old[key], desk });
+  league.records.carriedBefore = before;
+  await league.check(followsOldCards, () =>
+    differences(before + unserved(desk) - unserved(oldDesk), carried(), [], player.player)
+  );
+  return true;
+}
+
 export const actions = {
   "report a match's cards": { weight: 7, afterSeason: true, run: reportCards },
   'change a suspension on appeal': { weight: 1, run: changeSuspension },
@@ -97,5 +137,6 @@ export const actions = {
     beforeSeason: true,
     run: league => suspend(league, league.random.pick(namedPlayers(league)), league.random.pick([2, 30]))
   },
-  "award a suspended player's match": { weight: 2, isCompound: true, run: awardDuringSuspension }
+  "award a suspended player's match": { weight: 2, isCompound: true, run: awardDuringSuspension },
+  "change last season's red cards": { weight: 0, isCompound: true, run: changeOldCards }
 };

@@ -17,6 +17,7 @@ import { hasRoom } from './teams.mjs';
 const placesInOrder = invariant('places in an entry form go to applications in order');
 const keepsTerms = invariant('an entry form takes applications and answers only while it is open and has room');
 const rolloverUsesEntries = invariant("the rollover starts from clubs' answers and approved teams");
+export const chargesThisSeason = invariant('a charge for all teams is for those of this season');
 
 /** @returns {EntryForm[]} */
 const formsOf = ({ records }) => (records.forms ??= []);
@@ -176,6 +177,27 @@ export function isEntered(league, { team, name }) {
   return formsOfSeason(league).some(x => team in x.answers || (!team && x.applications.some(y => nameOf(y) === name)));
 }
 
+/** The teams that have been approved for next season, and do not play in this one. */
+export function nextSeasonsTeams(league) {
+  const listed = league.competitions.flatMap(key => league.list(key).teams ?? []).map(x => x.team);
+  const applications = formsOfSeason(league).flatMap(x => (x.terms.kind === 'NEXT_SEASON' ? x.applications : []));
+  return applications.filter(x => x.stage === 'APPROVED' && !listed.includes(x.team)).map(x => x.team);
+}
+
+async function chargeAllTeams(league) {
+  const body = { all_teams: true, amount: pounds(700), title: 'Pitch hire' };
+  const { ok, json } = await league.sendValid('POST', `${leaguePath}/money/charges`, body);
+  if (!ok) return false;
+  const charged = json.entries.flatMap(x => x.parts).map(x => x.team);
+  league.booked.push(...charged.map(team => ({ team, amount: body.amount.minor_units })));
+  const playing = league.divisions.filter(x => x.startsWith('vale.')).flatMap(key => playingTeams(league.list(key)));
+  league.expect(chargesThisSeason, [
+    ...without(playing, charged).map(x => `${x} are not charged`),
+    ...nextSeasonsTeams(league).flatMap(x => unless(!charged.includes(x), `${x} are charged`))
+  ]);
+  return true;
+}
+
 const task = (weight, run) => ({ weight, afterSeason: true, isCompound: true, run });
 
 export const actions = {
@@ -184,5 +206,6 @@ export const actions = {
   'approve an application': task(2, approve),
   'reject an application': task(1, reject),
   'withdraw an application': task(1, withdraw),
-  'answer for next season': task(1, answerRenewal)
+  'answer for next season': task(1, answerRenewal),
+  'charge all teams': task(0, chargeAllTeams)
 };

@@ -7,7 +7,15 @@ import { followManualFine } from './money.mjs';
 export const undoRestores = invariant('an immediate undo restores every read');
 
 /** An undo is a new change, so it may leave these fields changed. */
-const traces = ['revision', 'reason', 'transfers', 'former_players', 'transfers_in', 'transfers_out', 'deadline_ms'];
+export const traces = [
+  'revision',
+  'reason',
+  'transfers',
+  'former_players',
+  'transfers_in',
+  'transfers_out',
+  'deadline_ms'
+];
 
 /** The other actions rely on what these entries set up. */
 const setUpKinds = ['SQUAD_RULES', 'DESK_RULES', 'CUP_CREATED', 'CALENDAR', 'CLUB', 'GROUND', 'LEAGUE', 'ROLLOVER'];

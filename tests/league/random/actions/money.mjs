@@ -106,19 +106,21 @@ async function anyStatement(league, fits = () => true) {
 const sendAsTreasurer = (league, pyramid, rest, body) =>
   sendAs(league, forMoneyWork(league, pyramid), 'POST', moneyPath(pyramid, rest), body);
 
+export function chargeTeams(league, pyramid, teams, amount) {
+  league.booked.push(...teams.map(team => ({ team, amount })));
+  return sendAsTreasurer(league, pyramid, '/charges', { teams, amount: pounds(amount), title: 'Entry fee' });
+}
+
 /** Charges some teams of one league. */
 async function charge(league) {
   const { random } = league;
   const leagueOf = team => pyramidOf(league.now.teams[team].league);
   const sample = random.sample(Object.keys(league.now.teams), 1 + random.below(6));
   const teams = sample.filter(x => leagueOf(x) === leagueOf(sample[0]));
-  const amount = 1 + random.below(20000);
-  const body = { teams, amount: pounds(amount), title: 'Entry fee' };
-  league.booked.push(...teams.map(team => ({ team, amount })));
-  return (await sendAsTreasurer(league, leagueOf(teams[0]), '/charges', body)).ok;
+  return (await chargeTeams(league, leagueOf(teams[0]), teams, 1 + random.below(20000))).ok;
 }
 
-async function record(league, { pyramid, club }, item) {
+export async function record(league, { pyramid, club }, item) {
   const { ok, json } = await sendAsTreasurer(league, pyramid, '/payments', { payments: [item] });
   if (!ok) return false;
   const parts = json.entries.flatMap(x => x.parts).filter(x => club.teams.some(y => y.team === x.team));
