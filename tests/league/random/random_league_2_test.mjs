@@ -1,4 +1,4 @@
 // A third of the random tester's fixed seeds.
 import { testPart } from './seeds.mjs';
 
-testPart(2);
+await testPart(2);

@@ -2,4 +2,4 @@
 import { testPart } from './seeds.mjs';
 
 // Seed 158 corrects a withdrawn team's walkover in a two-legged tie, and undoes that.
-testPart(3, [158]);
+await testPart(3, [158]);

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { isSanitized } from '../../support/build_settings.mjs';
 import { actions } from './actions/all.mjs';
 import { Coverage } from './findings.mjs';
-import { explain, playSeed, settingOf } from './runner.mjs';
+import { explain, playSeed } from './runner.mjs';
 import { playTwins, twinProperties } from './twins.mjs';
 
 /** The options of a test that needs the simulator. */
@@ -14,32 +14,37 @@ const seedsInPart = 34;
 const steps = 100;
 const twinSteps = 50;
 
+/** @returns {Promise<Map<string, string>>} For each test's name, what is broken. */
+async function playPart(part, seeds, coverage) {
+  const reports = new Map();
+  let hasShrunk = false;
+  for (const seed of seeds) {
+    const outcome = await playSeed(seed, { steps, coverage });
+    // One fault can break many seeds, and shrinking them all would exceed the test's time limit.
+    const shrinks = outcome.broken.length > 0 && !hasShrunk;
+    hasShrunk ||= shrinks;
+    const { layout, server } = outcome.played;
+    const name = `seed ${seed} keeps every invariant (${layout}, ${server})`;
+    reports.set(name, shrinks ? await explain(outcome) : outcome.report);
+  }
+  for (const property of twinProperties) {
+    const { report } = await playTwins(property, part, { steps: twinSteps, coverage });
+    reports.set(`seed ${part} and its twin agree (${property})`, report);
+  }
+  return reports;
+}
+
 /**
  * Each part must use every action and invariant.
  * @param {number} part
  * @param {number[]} [added] Further seeds, which reach states that the others miss.
  */
-export function testPart(part, added = []) {
+export async function testPart(part, added = []) {
   const coverage = new Coverage();
-  let hasShrunk = false;
-
   const seeds = Array.from({ length: seedsInPart }, (_, i) => (part - 1) * seedsInPart + i + 1);
-  for (const seed of [...seeds, ...added]) {
-    const { layout, server } = settingOf(seed);
-    test(`seed ${seed} keeps every invariant (${layout}, ${server})`, simulated, async () => {
-      const outcome = await playSeed(seed, { steps, coverage });
-      if (outcome.broken.length === 0) return;
-      // One fault can break many seeds, and shrinking them all would exceed the test's time limit.
-      if (hasShrunk) assert.fail(outcome.report);
-      hasShrunk = true;
-      assert.fail(await explain(outcome));
-    });
-  }
-
-  for (const property of twinProperties)
-    test(`seed ${part} and its twin agree (${property})`, simulated, async () => {
-      assert.equal((await playTwins(property, part, { steps: twinSteps, coverage })).report, '');
-    });
+  // From the first test on, Node.js tracks every promise, which makes the tester much slower.
+  const reports = simulated.skip ? [] : await playPart(part, [...seeds, ...added], coverage);
+  for (const [name, report] of reports) test(name, () => assert.ok(report === '', report));
 
   test('every action and command was accepted, and every invariant was checked', simulated, t => {
     for (const line of coverage.knownFailures()) t.diagnostic(line);
