@@ -126,7 +126,7 @@ test('an invitation leads to the own club, where a score is reported with two th
   await ash.waitForSelector('text=You reported 2–1.');
   await ash.waitForSelector('text=your result will stand');
   await checkPage(ash, 'club-reported-phone', { whole: true });
-  await ash.context().close();
+  await browser.release(ash);
 });
 
 test('the other club says something else, and the league takes one of the two', async () => {
@@ -144,7 +144,7 @@ test('the other club says something else, and the league takes one of the two', 
   await official.locator('.task button', { hasText: /^2–1$/ }).click();
   await eventually(async () => (await match(1)).score?.home === 2, 'the result');
   await official.waitForSelector('.task >> text=Elm Town reported 1–1.', { state: 'detached' });
-  await Promise.all([elm, official].map(x => x.context().close()));
+  await Promise.all([elm, official].map(x => browser.release(x)));
 });
 
 test('both say the same with one tap, and that is the result', async () => {
@@ -157,7 +157,7 @@ test('both say the same with one tap, and that is the result', async () => {
   await eventually(async () => (await match(2)).score, 'the result');
   const { entries } = await ask('GET', path + 'history');
   assert.deepEqual([entries[0].message, entries[0].account], ['result.settle', 'sunday/yew']);
-  await Promise.all([oak, yew].map(x => x.context().close()));
+  await Promise.all([oak, yew].map(x => browser.release(x)));
 });
 
 test('a club asks for another day, the other one agrees, and the league moves the match', async () => {
@@ -198,7 +198,7 @@ test('a club asks for another day, the other one agrees, and the league moves th
   await elm.click('text=Add closure');
   await elm.waitForSelector('.row >> text=the fair');
   await checkPage(elm, 'club-whole-phone', { whole: true });
-  await Promise.all([elm, oak, page].map(x => x.context().close()));
+  await Promise.all([elm, oak, page].map(x => browser.release(x)));
 });
 
 test('a league that wants it has referees, cards and line-ups', async () => {
@@ -261,7 +261,7 @@ test('a league that wants it has referees, cards and line-ups', async () => {
   await sheet.locator('text=Save line-up (1)').click();
   await comesBackAndSees(page, 'Elm Town named an ineligible player, Ada of Elm Town');
   await checkPage(page, 'weekend-barred-phone', { whole: true });
-  await Promise.all([page, rita, rosa, elm].map(x => x.context().close()));
+  await Promise.all([page, rita, rosa, elm].map(x => browser.release(x)));
 });
 
 test('a line-up is given on the day of the match, and visitors see who played', async () => {
@@ -286,7 +286,7 @@ test('a line-up is given on the day of the match, and visitors see who played', 
   await checkPage(visitor, 'match-line-ups-phone', { whole: true });
   await visitor.click('text=Ada of Yew Albion');
   await visitor.waitForSelector('.tile:has-text("Appearances") >> text="1"');
-  await Promise.all([yew, visitor].map(x => x.context().close()));
+  await Promise.all([yew, visitor].map(x => browser.release(x)));
 });
 
 test('a club asks to register its players, and the league approves', async () => {
@@ -296,11 +296,11 @@ test('a club asks to register its players, and the league approves', async () =>
   const oak = await enter('sunday/oak');
   await oak.click('text=Ask to register 3 players');
   await eventually(async () => (await states()).length === 3, 'the request');
-  await oak.context().close();
+  await browser.release(oak);
   const official = await asBoss('weekend');
   await official.click('text=Approve all 3');
   await eventually(async () => (await states()).every(x => x === 'REGISTERED'), 'the approval');
-  await official.context().close();
+  await browser.release(official);
 });
 
 test('no other host was asked, and the browser complained about nothing', () => {

@@ -1,6 +1,6 @@
 // An administrator deletes a league on the page, cancels, and later sets up one of the same name.
 import assert from 'node:assert/strict';
-import { after, before, test } from 'node:test';
+import { after, afterEach, before, test } from 'node:test';
 import { enter, Secretary, sees, tap } from '../../support/browser/secretary.mjs';
 import { checkPage } from '../../support/browser/real_browser.mjs';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
@@ -15,6 +15,8 @@ before(async () => {
   await secretary.oldLeague('millbrook', ['Ash', 'Elm']);
   await secretary.api('PATCH', '/v1/pyramids/millbrook', { settings: { name: 'Millbrook' } });
 });
+
+afterEach(() => secretary.closePages());
 
 after(() => secretary.stop());
 

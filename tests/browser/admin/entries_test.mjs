@@ -10,7 +10,6 @@ const front = new RealFront('entries');
 const browser = new RealBrowser();
 const password = 'a whole sentence';
 const clubs = ['Ash', 'Bay', 'Elm', 'Fir', 'Oak', 'Yew'];
-const opened = [];
 let boss;
 let leagues = 0;
 
@@ -66,7 +65,6 @@ const waitForScores = (league, wanted) =>
 /** Questions of the browser are collected, and answered with `page.agrees`. */
 async function phone() {
   const page = await browser.open({ viewport: sizes.phone, timezoneId: 'UTC' });
-  opened.push(page);
   Object.assign(page, { expectsRefusals: true, questions: [], agrees: false });
   page.on('dialog', dialog => {
     page.questions.push(dialog.message());
@@ -128,7 +126,7 @@ before(
   { timeout: 180000 }
 );
 
-afterEach(() => Promise.all(opened.splice(0).map(x => x.context().close())));
+afterEach(() => browser.releaseAll());
 
 after(async () => {
   await browser.stop();

@@ -1,7 +1,7 @@
 // The editable preview, reached from This week: findings, the resulting table and the grid.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { after, before, test } from 'node:test';
+import { after, afterEach, before, test } from 'node:test';
 import { checkPage, RealBrowser } from '../../support/browser/real_browser.mjs';
 import { password } from '../../support/league/privacy_league.mjs';
 import { startServer, sunday, TownLeague, year } from '../../support/league/town_league.mjs';
@@ -14,6 +14,8 @@ before(async () => {
   ({ front, server } = await startServer('import-grid'));
   await browser.start();
 });
+
+afterEach(() => browser.releaseAll());
 
 after(async () => {
   await browser.stop();

@@ -315,7 +315,7 @@ test('a decider is added, takes a shoot-out home team first, and is marked for v
   await visitor.click('text=Decider · 4–2 pens');
   await visitor.waitForSelector('.match-venue:has-text("Northgate Park") >> text=1 Mill Lane');
   assert.equal(await visitor.locator('.match-admin').count(), 0);
-  await visitor.context().close();
+  await browser.release(visitor);
 });
 
 test('selected matches are voided, and one is deleted', async () => {
@@ -348,7 +348,7 @@ test('an official with teams in two divisions switches between them', async () =
   await nora.click('.tabs >> text=Northgate Reserves');
   await nora.waitForSelector('h1:text("Northgate Reserves")');
   assert.match(await nora.innerText('.coming'), /Railway Tavern/);
-  await nora.context().close();
+  await browser.release(nora);
 });
 
 test('when every division has finished, This week offers the next season', async () => {

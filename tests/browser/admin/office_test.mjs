@@ -110,7 +110,7 @@ test('the first person with the code of the start becomes the administrator', as
   });
   assert.equal(again.status, 409);
   assert.deepEqual(await (await fetch(front.base + '/v1/first-account')).json(), { open: false });
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('a league of one division gets its fixtures from a program', async () => {
@@ -133,7 +133,7 @@ test('a league of one division gets its fixtures from a program', async () => {
   await go(page, ofLeague('schedule'));
   assert.equal(await page.locator('.fixture').count(), 56);
   await checkPage(page, 'office-fixtures-desktop');
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('the same data directory takes commands and the shell while the front runs', async () => {
@@ -171,7 +171,7 @@ test('clubs get links, and a secretary who follows his is in', async () => {
   await other.waitForSelector('text=Anna Berg is registered.');
   await go(other, ofLeague('team', 'ash-rovers', 'squad'));
   await other.waitForSelector('.squad >> text=Anna Berg');
-  await other.context().close();
+  await browser.release(other);
   // He has moved away; the next one gets the club.
   await page.reload();
   const row = page.locator('li.person', { hasText: 'Ash Rovers' });
@@ -181,7 +181,7 @@ test('clubs get links, and a secretary who follows his is in', async () => {
   await row.locator('input[name=contact]').fill('0171 2345678');
   await row.locator('button[type=submit]').click();
   assert.match(await page.inputValue('.invitation input'), /#\/invitation\//);
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('a weekend is typed digit by digit, and saved as it is typed', async () => {
@@ -230,7 +230,7 @@ test('a weekend is typed digit by digit, and saved as it is typed', async () => 
     async () => (await fixtures()).every(x => x.state !== 'POSTPONED'),
     'the match is back'
   );
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('a lost connection loses no entry, and it goes once', async () => {
@@ -257,7 +257,7 @@ test('a lost connection loses no entry, and it goes once', async () => {
   const history = await front.run('', 'history', `fixture-manager/${league}/${season}`);
   if (history.status === 0)
     assert.equal(history.output.match(/result\.create/g)?.length, 4, history.output);
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('two people who enter the same match are told', async () => {
@@ -288,7 +288,7 @@ test('two people who enter the same match are told', async () => {
   await two.waitForSelector('.entry-refused', { state: 'detached' });
   const { score } = (await fixtures()).find(x => x.number === second.number);
   assert.deepEqual([score.home, score.away], [1, 0]);
-  await Promise.all([one, two].map(x => x.context().close()));
+  await Promise.all([one, two].map(x => browser.release(x)));
 });
 
 test('points are deducted with a reason, and the history takes them back', async () => {
@@ -315,7 +315,7 @@ test('points are deducted with a reason, and the history takes them back', async
   await entry.locator('button').click();
   await page.locator('.history-entry.undone', { hasText: 'deducted from Elm Town' }).waitFor();
   await tableDeducts(0);
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('a result that was taken back by mistake returns with its scorers', async () => {
@@ -336,7 +336,7 @@ test('a result that was taken back by mistake returns with its scorers', async (
   await go(page, ofLeague('history'));
   await page.click('.history-entry:has-text("had its result removed") button');
   await scorers(1);
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('a calendar is subscribed to, and a spreadsheet opens right', async () => {
@@ -351,7 +351,7 @@ test('a calendar is subscribed to, and a spreadsheet opens right', async () => {
   await page.locator('main button', { hasText: /^Table$/ }).click();
   const table = readFileSync(await (await saved).path(), 'utf8');
   assert.match(table, /^\ufeffPosition[,;]Name/);
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('results are pasted from a chat, with or without their day', async () => {
@@ -384,7 +384,7 @@ test('results are pasted from a chat, with or without their day', async () => {
       [two.date, 0, 3]
     ]
   );
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('nothing in the top bar covers anything else, however wide the window is', async () => {
@@ -397,7 +397,7 @@ test('nothing in the top bar covers anything else, however wide the window is', 
     );
     assert.deepEqual(cramped, [], `at ${width} pixels`);
   }
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('who asks for it stays signed in on the device, until he signs out', async () => {
@@ -418,7 +418,7 @@ test('who asks for it stays signed in on the device, until he signs out', async 
   await asInNewTab();
   await page.click('text=Sign out');
   assert.equal(await page.evaluate(() => localStorage.getItem('touchline.token')), null);
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('a forgotten password is changed on the page by who knows it', async () => {
@@ -437,7 +437,7 @@ test('a forgotten password is changed on the page by who knows it', async () => 
   await page.unroute('**/v1/**');
   await page.click('text=Sign out');
   await signIn(page, 'erika-muster', 'another whole sentence');
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('no other host was asked, and the browser complained about nothing', () => {

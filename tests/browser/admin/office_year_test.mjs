@@ -322,7 +322,7 @@ test('a club gets a second account, and agrees to a transfer that it is offered'
   await known('teams/' + away, x => x.squad.length === 2);
   await go('do/table.adjust', club);
   await club.waitForSelector('text=You do not have access');
-  await club.context().close();
+  await browser.release(club);
 });
 
 test('sponsors are added by their names, listed, and changed', async () => {

@@ -83,7 +83,6 @@ test('a parent sees fixtures and no scores, on the site and in an embedded view'
     for (const number of [1, 2])
       await api('POST', `${season(competition)}/results`, { number, score: { home: 17, away: 13 } });
   const page = await secretary.browser.open({ viewport: { width: 390, height: 844 }, locale: 'en-GB' });
-  secretary.pages.push(page);
   const refused = [];
   page.on('response', x => x.status() === 401 && refused.push(x.url()));
   const open = async (address, text, name) => {

@@ -1,6 +1,6 @@
 // A team folds before the season, and another takes its place: on a phone, in at most 20 taps.
 import assert from 'node:assert/strict';
-import { after, before, test } from 'node:test';
+import { after, afterEach, before, test } from 'node:test';
 import { checkPage } from '../../support/browser/real_browser.mjs';
 import { Secretary, sees } from '../../support/browser/secretary.mjs';
 import { Taps } from '../../support/browser/taps.mjs';
@@ -31,6 +31,8 @@ before(async () => {
     await secretary.api('POST', pathOf(i + 1), { league_name, teams, start: '2026-09-05', end: '2027-04-24' });
   }
 });
+
+afterEach(() => secretary.closePages());
 
 after(() => secretary.stop());
 

@@ -10,7 +10,6 @@ const browser = new RealBrowser();
 const password = 'a whole sentence';
 const names = { ash: 'AFC Ash', bay: 'Bay United', cove: 'Cove Rovers Reserves', dale: 'Dale' };
 const pairs = ['ash bay', 'cove dale', 'ash cove', 'bay dale', 'ash dale', 'bay cove'];
-const opened = [];
 let token;
 
 const pathOf = league => `/v1/leagues/${league}/seasons/2022-23`;
@@ -66,7 +65,6 @@ const listOf = league => ask('GET', pathOf(league) + '/fixtures');
 
 async function phone(league, name, { isSignedIn = true, locale = 'en-GB' } = {}) {
   const page = await browser.open({ viewport: sizes.phone, timezoneId: 'UTC', locale });
-  opened.push(page);
   page.expectsRefusals = true;
   if (isSignedIn)
     await page.addInitScript(
@@ -107,7 +105,7 @@ before(
 );
 
 afterEach(async () => {
-  await Promise.all(opened.splice(0).map(x => x.context().close()));
+  await browser.releaseAll();
   assert.deepEqual(browser.watched.complaints.splice(0), []);
 });
 

@@ -1,6 +1,6 @@
 // The line-up and the Discipline page on a phone, in a league with a cup.
 import assert from 'node:assert/strict';
-import { after, before, test } from 'node:test';
+import { after, afterEach, before, test } from 'node:test';
 import { password } from '../../support/league/privacy_league.mjs';
 import { checkPage, RealBrowser, sizes } from '../../support/browser/real_browser.mjs';
 import { becomes, ClubLeague, season, startServer } from '../../support/league/club_league.mjs';
@@ -39,6 +39,8 @@ before(async () => {
   await x.op('POST', `/v1/leagues/${x.second}/teams/fir/transfers/out`, { shirt_number: 1, to_team: 'birch' });
   await becomes(async () => (await x.team('birch')).squad.length, 3);
 });
+
+afterEach(() => browser.releaseAll());
 
 after(async () => {
   await browser.stop();

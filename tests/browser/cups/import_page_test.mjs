@@ -1,6 +1,6 @@
 // The page's import box reads a cup.
 import assert from 'node:assert/strict';
-import { after, before, test } from 'node:test';
+import { after, afterEach, before, test } from 'node:test';
 import { password } from '../../support/league/privacy_league.mjs';
 import { RealBrowser } from '../../support/browser/real_browser.mjs';
 import { realCup } from '../../support/league/cup_files.mjs';
@@ -15,6 +15,8 @@ before(async () => {
   ({ front, server } = await startServer('cup-import-page'));
   await browser.start();
 });
+
+afterEach(() => browser.releaseAll());
 
 after(async () => {
   await browser.stop();

@@ -89,7 +89,7 @@ before(
   { timeout: 120000 }
 );
 
-afterEach(() => Promise.all(browser.chromium.contexts().map(x => x.close())));
+afterEach(() => browser.releaseAll());
 
 after(async () => {
   await browser.stop();
@@ -226,7 +226,7 @@ test('legs, away goals, withdrawals, third place, the plate and the winner are s
   await page.click('.tie-note a:has-text("2nd leg")');
   await page.waitForSelector('.match-note:has-text("Senior Shield · Semi-finals, 2nd leg")');
   await page.waitForSelector('.match-note:has-text("won the tie · 2–2 on aggregate")');
-  await page.context().close();
+  await browser.release(page);
 
   const german = await open(league, 'table?language=de', '.honours');
   await german.click('.round-tabs >> text=Halbfinale');
@@ -251,7 +251,7 @@ test('a bracket of any size prints on one sheet, from a phone too', async () => 
     assert.equal(await sheetsOf(page, `cup-${size}`), 1, `${size} teams`);
     await page.emulateMedia({ media: 'print' });
     assert.equal(await page.locator('.cup-tie >> visible=true').count(), ties);
-    await page.context().close();
+    await browser.release(page);
   }
 });
 
@@ -316,7 +316,7 @@ test("a team's page shows all of its competitions, from its division and from a 
     await page.waitForSelector('.own-cup:text("Senior Shield: Quarter-finals, Replay")');
     await page.waitForSelector('.own-cup:text("Summer Sixes: Group A")');
     await checkPage(page, `cup-team-${league}-phone`, { whole: true });
-    await page.context().close();
+    await browser.release(page);
   }
   const { ties } = (await cupOf('mill.101')).stages[0];
   const isGuest = side => !teams(8).some(x => x.team === side.team);

@@ -58,7 +58,7 @@ before(async () => {
   await Promise.all([site.start(), browser.start()]);
   await site.addOperator();
 });
-afterEach(() => Promise.all(browser.chromium.contexts().map(x => x.close())));
+afterEach(() => browser.releaseAll());
 after(() => Promise.all([browser.stop(), site.stop()]));
 
 test('the first account starts a tournament in seven taps, without a division', async () => {

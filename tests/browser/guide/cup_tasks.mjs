@@ -87,7 +87,7 @@ async function startWithoutCup() {
 
 describe('cups', () => {
   before(startWithoutCup, { timeout: 120000 });
-  afterEach(() => Promise.all(demo.browser.chromium.contexts().map(x => x.close())));
+  afterEach(() => demo.browser.releaseAll());
   after(() => demo.stop());
 
   it('without reserved dates, the proposed ones are match days on which no team is busy', async () => {

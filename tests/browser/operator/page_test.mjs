@@ -176,7 +176,7 @@ test('the table changes while a season is played, without being loaded again', a
     async () => /new result/.test(await page.textContent('[aria-live=polite]')),
     'the announcement'
   );
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('every page can be reached and used by keyboard alone', async () => {
@@ -256,7 +256,7 @@ test('every page can be reached and used by keyboard alone', async () => {
   await page.keyboard.type(password);
   await page.keyboard.press('Enter');
   await page.waitForSelector('a[data-account="operator"]');
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('operators see the cluster, its actors, and a flow as a sequence', async () => {
@@ -292,7 +292,7 @@ test('operators see the cluster, its actors, and a flow as a sequence', async ()
   assert.equal(steps, arrows, 'the list says the same');
   const kept = await page.evaluate(() => [sessionStorage.length, document.cookie]);
   assert.deepEqual(kept, [1, '']);
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('squads, transfers and scorers are shown', async () => {
@@ -339,7 +339,7 @@ test('squads, transfers and scorers are shown', async () => {
   await page.waitForSelector('.transfer .way.out');
   await go(page, ofPeopled('team', 'kestrel-rovers', 'ledger'));
   assert.match(await page.innerText('.ledger'), /Transfers.*£1\.85m.*Opening balance.*£7\.5/is);
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('the names at the ends of the lines have room', async () => {
@@ -355,7 +355,7 @@ test('the names at the ends of the lines have room', async () => {
       return [right('.u-wrap') - right('.u-over'), 9 + ruler.measureText(longest).width];
     }, viewport === sizes.phone);
     assert.ok(room >= needed, `${room} pixels for ${needed}`);
-    await page.context().close();
+    await browser.release(page);
   }
 });
 
@@ -400,7 +400,7 @@ test('names are text, whatever is in them', async () => {
   await go(page, at('league', 'zz.1', '2030-31', 'fixtures'));
   assert.ok((await page.textContent('main')).includes(evil));
   assert.equal(await page.evaluate(() => window.broken), undefined);
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('a lost connection is told, with what is still shown, and comes back', async () => {
@@ -414,7 +414,7 @@ test('a lost connection is told, with what is still shown, and comes back', asyn
   assert.equal(await page.locator('.league-table tbody tr').count(), 20, 'the table stays');
   await page.context().setOffline(false);
   await page.waitForSelector('.banner', { state: 'detached' });
-  await page.context().close();
+  await browser.release(page);
 });
 
 const everyPage = {
@@ -464,7 +464,7 @@ describe('every page', { concurrency: true }, () => {
           await checkInBothColours(page, `${name}-${size}`);
         if (size === 'phone' && isOfCluster) assert.deepEqual(await faultsWithLargeText(page), [], name);
       }
-      await page.context().close();
+      await browser.release(page);
     });
 });
 
@@ -492,7 +492,7 @@ test('the season ends with the real table', async () => {
     last.map(Number),
     Array.from({ length: 20 }, (_, i) => i + 1)
   );
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('a node that dies is seen to be gone, and the page goes on', async () => {
@@ -511,7 +511,7 @@ test('a node that dies is seen to be gone, and the page goes on', async () => {
     60000
   );
   await leavePicture(page, 'cluster-node-gone-desktop-light');
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('no other host was asked, and the browser complained about nothing', () => {

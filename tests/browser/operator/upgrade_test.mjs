@@ -93,7 +93,7 @@ test('before the upgrade is finished, effects cannot be managed, and the page sa
 });
 
 test('afterwards, the keys of leagues that were created without a reservation are taken', async () => {
-  await eventually(() => cluster.run('', 'upgrade', 'finish').catch(() => ''), 'upgrade finish');
+  await cluster.run('', 'upgrade', 'finish');
   await eventually(() => canReserve('late'), 'reservations');
   assert.equal(await canReserve('valley.1'), false);
   assert.equal(await acceptDraft(drafts[2]), 'valley-3.1');

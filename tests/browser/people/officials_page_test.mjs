@@ -1,6 +1,6 @@
 // On a phone: appointing a matchday's referees, unavailable dates, linked tasks and registrations.
 import assert from 'node:assert/strict';
-import { after, before, test } from 'node:test';
+import { after, afterEach, before, test } from 'node:test';
 import { password } from '../../support/league/privacy_league.mjs';
 import { becomes, season, startServer } from '../../support/league/club_league.mjs';
 import { checkPage, RealBrowser } from '../../support/browser/real_browser.mjs';
@@ -14,6 +14,8 @@ before(async () => {
   await browser.start();
 });
 
+afterEach(() => browser.releaseAll());
+
 after(async () => {
   await browser.stop();
   await cluster.stop();
@@ -23,8 +25,7 @@ const addressOf = (competition, path) => `${server.base}/league/${competition}/$
 
 /** Follows a link while signed out, two days before the season starts, and signs in. */
 async function open(account, competition, path) {
-  const page = await browser.open({ viewport: { width: 320, height: 640 } });
-  await page.clock.setFixedTime('2024-08-30T12:00:00Z');
+  const page = await browser.open({ viewport: { width: 320, height: 640 }, fixedTime: '2024-08-30T12:00:00Z' });
   page.expectsRefusals = true;
   await page.goto(addressOf(competition, path));
   await page.locator('main').getByRole('link', { name: 'Sign in' }).click();

@@ -70,7 +70,7 @@ test('the switch makes the league and its joined division public, and private ag
   await checkPage(page, 'public-switch-phone', { whole: true });
   await visitor.reload();
   await visitor.locator('table', { hasText: 'Oak United' }).first().waitFor();
-  await visitor.context().close();
+  await browser.release(visitor);
   await page.getByRole('switch').uncheck();
   await sees('This league is private.');
   assert.equal((await server.ask(undefined, 'GET', '/v1/leagues/u16/teams')).status, 401);
@@ -92,7 +92,7 @@ test('one invitation covers a club’s teams in two divisions, and can be handed
   await official.waitForURL('**/due');
   await official.locator('main a[href*="/u16/"][href$="/club/oak"]').click();
   await official.getByRole('heading', { name: 'Oak United', level: 1 }).waitFor();
-  await official.context().close();
+  await browser.release(official);
 
   await tap('Close');
   await tap('Manage Jo Smith');

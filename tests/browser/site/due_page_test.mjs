@@ -15,7 +15,7 @@ before(async () => {
 });
 
 afterEach(async () => {
-  await Promise.all(browser.chromium.contexts().map(x => x.close()));
+  await browser.releaseAll();
   assert.deepEqual(browser.watched.complaints.splice(0), []);
 });
 
@@ -394,7 +394,7 @@ test('an administrator lands on the list only if they also run a team or referee
   await checkPage(plain, 'due-empty-phone');
   await plain.goto(server.base + x.page(x.division(1), 'club/fir-u12'));
   await button(plain, 'Report 0–0').waitFor();
-  await plain.context().close();
+  await browser.release(plain);
   const page = await x.phone(browser, await x.account('erika', 'LEAGUE_ADMINISTRATOR', ['oak-u12']));
   await becomes(() => taskTitles(page), ['Fir U12 v Oak U12']);
   await checkPage(page, 'due-admin-phone');

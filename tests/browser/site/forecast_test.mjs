@@ -65,7 +65,7 @@ test('the chances of a season in March, and what if', async () => {
   await eventually(async () => (await chanceOf(page, 'Arsenal')) !== before, 'other chances');
   assert.ok(parseInt(await chanceOf(page, 'Arsenal')) < parseInt(before));
   await page.click('text=Clear my choices');
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('a "what if" that is put off leaves the chances in sight, and is asked again', async () => {
@@ -82,7 +82,7 @@ test('a "what if" that is put off leaves the chances in sight, and is asked agai
   await refused;
   await answered;
   assert.ok(await chances.evaluate(x => x.isConnected));
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('how the chances moved, and how good such forecasts are', async () => {
@@ -93,7 +93,7 @@ test('how the chances moved, and how good such forecasts are', async () => {
   await page.click('text=How accurate are these forecasts?');
   await page.waitForSelector('text=Outcomes given a');
   await checkPage(page, 'forecast-desktop', { whole: true });
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('no other host was asked, and the browser complained about nothing', () => {

@@ -51,7 +51,7 @@ for (const [who, names] of Object.entries(pagesOf))
       assert.equal(new Set(rows).size, 1, 'the navigation has one row');
       await checkPage(page, `german-${name.replace('#/', '-')}`, { whole: true });
     }
-    await page.context().close();
+    await demo.browser.release(page);
   });
 
 test('choosing another language changes a signed-in page', async () => {
@@ -59,7 +59,7 @@ test('choosing another language changes a signed-in page', async () => {
   await sees(page, 'Das Konto von Chris Bell wurde angelegt');
   await page.getByRole('button', { name: 'English' }).click();
   await sees(page, 'The account of Chris Bell was created');
-  await page.context().close();
+  await demo.browser.release(page);
 });
 
 for (const [locale, button, shown] of [
@@ -87,7 +87,7 @@ for (const [locale, button, shown] of [
     );
     assert.match(detail, /"red-lion" are not playing/u);
     await sees(page, shown);
-    await page.context().close();
+    await demo.browser.release(page);
   });
 
 test('an error shows a name that arrives after it', async () => {
@@ -99,7 +99,7 @@ test('an error shows a name that arrives after it', async () => {
   await sees(page, 'has no season 1999-00');
   release();
   await sees(page, 'The division Division One has no season 1999-00.');
-  await page.context().close();
+  await demo.browser.release(page);
 });
 
 test('a wrong password is reported in German', async () => {
@@ -108,7 +108,7 @@ test('a wrong password is reported in German', async () => {
   await page.locator('main [name=password]').fill('not the password');
   await page.locator('main [name=password]').press('Enter');
   await page.locator('main [role=alert]', { hasText: 'Passwort' }).waitFor();
-  await page.context().close();
+  await demo.browser.release(page);
 });
 
 test('no page threw an error', () => assert.deepEqual(demo.browser.watched.complaints, []));

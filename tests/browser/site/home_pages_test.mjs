@@ -62,7 +62,7 @@ mail {\nserver = "127.0.0.1"\nport = ${closedPort}\nfrom = "office@league.test"\
 });
 
 afterEach(async () => {
-  for (const context of browser.chromium.contexts()) await context.close();
+  await browser.releaseAll();
   assert.deepEqual(browser.watched.complaints.splice(0), []);
 });
 

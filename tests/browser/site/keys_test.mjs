@@ -18,6 +18,7 @@ import {
   premier,
   second
 } from '../../support/league/keyed_league.mjs';
+import { restingPath } from '../../support/browser/reusable_tab.mjs';
 
 const browser = new RealBrowser();
 let front;
@@ -95,7 +96,7 @@ async function keysOn(targets, account, order) {
   const finishLoading = await answerSingly(page, order);
   const found = [];
   for (const target of targets) {
-    await page.mainFrame().goto('about:blank');
+    await page.mainFrame().goto(front.base + restingPath);
     await page.mainFrame().goto(front.base + target, { waitUntil: 'commit' });
     await finishLoading();
     const text = await page.locator('body').innerText();
@@ -104,7 +105,7 @@ async function keysOn(targets, account, order) {
     if (text.includes(business.transfer)) found.push(`${target}: the transfer’s id`);
     found.push(...(await page.evaluate(() => [...window.keysSeen])).map(x => `${target}: ${x}`));
   }
-  await page.context().close();
+  await browser.release(page);
   return found;
 }
 
@@ -130,7 +131,7 @@ test('the watcher finds a key that is drawn only while a page loads', async () =
     return [...window.keysSeen];
   });
   assert.match(seen.join(), /zqteam0/u);
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('public pages show no key', async () => {

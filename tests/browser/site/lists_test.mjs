@@ -1,6 +1,6 @@
 // The league list, the search and the accounts page by page, through the API and in a browser.
 import assert from 'node:assert/strict';
-import { after, before, test } from 'node:test';
+import { after, afterEach, before, test } from 'node:test';
 import { startServer, teamsOf, year } from '../../support/league/town_league.mjs';
 import { addAccount } from '../../support/league/old_leagues.mjs';
 import { checkPage, RealBrowser, sizes } from '../../support/browser/real_browser.mjs';
@@ -50,6 +50,8 @@ before(async () => {
   for (const key of ['secret', 'zed']) await addAccount(server, 'op', `${key}/admin`, 'LEAGUE_ADMINISTRATOR');
   await browser.start();
 });
+
+afterEach(() => browser.releaseAll());
 
 after(async () => {
   await browser.stop();

@@ -14,7 +14,7 @@ let front, server;
 before(
   async () => ([{ front, server }] = await Promise.all([startServer('match-day-page', RealNode), browser.start()]))
 );
-afterEach(() => Promise.all(browser.chromium.contexts().map(x => x.close())));
+afterEach(() => browser.releaseAll());
 after(() => Promise.all([browser.stop(), front.stop()]));
 
 const pageOf = (x, rest) => `/league/${x.first}/${season}/${rest}`;

@@ -22,7 +22,7 @@ const at = (name, key = site.league.division) => `/league/${key}/${site.league.s
 
 async function open(t, address, role, viewport = laptop) {
   const page = await browser.open({ viewport });
-  t.after(() => page.context().close());
+  t.after(() => browser.release(page));
   if (role)
     await page.addInitScript(x => sessionStorage.setItem('touchline.token', JSON.stringify(x)), site.people[role]);
   await page.goto(site.base + address);

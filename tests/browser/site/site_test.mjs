@@ -150,7 +150,7 @@ test('every view has an address, and old ones lead there', async () => {
   await page.waitForFunction(() => document.title.startsWith('Table'));
   assert.equal(await pathOf(page), `${girls}/table`);
   assert.equal(await page.title(), 'Table · Girls League North');
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('the table page needs no script that its HTML does not name', async () => {
@@ -174,7 +174,7 @@ test('the table page needs no script that its HTML does not name', async () => {
     scripts.filter(x => !preloaded.includes(x)),
     []
   );
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('every public page fits a phone and a desktop, in light and dark, and is accessible', async () => {
@@ -203,7 +203,7 @@ test('every public page fits a phone and a desktop, in light and dark, and is ac
       await go(page, where);
       await checkPage(page, `site-${name}-${size}-${colorScheme}`, { whole: true });
     }
-    await page.context().close();
+    await browser.release(page);
   }
 });
 
@@ -224,7 +224,7 @@ test('it speaks German to Germans, says who has not read that, and English when 
   await page.reload();
   assert.equal(await page.getAttribute('html', 'lang'), 'en');
   assert.doesNotMatch(await page.innerText('footer'), /niemand/);
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('a league wears its colours and its crest, and can be read whatever they are', async () => {
@@ -260,9 +260,9 @@ test('a league wears its colours and its crest, and can be read whatever they ar
     await at(visitor, girls);
     await visitor.waitForSelector('.league-table');
     await checkInBothColours(visitor, `site-colour-${colour.slice(1)}`, { recoloured: true });
-    await visitor.context().close();
+    await browser.release(visitor);
   }
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('somebody who wants to be on no page is on none, and the result stays', async () => {
@@ -285,7 +285,7 @@ test('somebody who wants to be on no page is on none, and the result stays', asy
   await go(visitor, `${girls}/match/${match}`);
   assert.match(await visitor.innerText('.goals'), /12′/);
   assert.equal(await visitor.innerText('.big-score'), '2–0');
-  await visitor.context().close();
+  await browser.release(visitor);
 });
 
 test('the league removes a published text, and publishes it again', async () => {
@@ -308,7 +308,7 @@ test('the league removes a published text, and publishes it again', async () => 
   await checkPage(page, 'site-struck-phone', { whole: true });
   await page.getByRole('button', { name: 'Publish again' }).click();
   await eventually(isPublished, 'the reason is published again');
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('it is printed as a programme', async () => {
@@ -335,7 +335,7 @@ test('it is printed as a programme', async () => {
     assert.ok(sheets <= pages, `${name} has ${sheets} sheets`);
     await page.emulateMedia({ media: null });
   }
-  await page.context().close();
+  await browser.release(page);
 });
 
 test('a club has the table on its own site by one line, when the league wants that', async () => {
@@ -368,7 +368,7 @@ test('a club has the table on its own site by one line, when the league wants th
   await at(page, girls);
   await page.click('text=Show this table on your own website');
   assert.match(await page.innerText('.embed-help code'), /<iframe src="http.*\/embed\/girls-north\/table"/);
-  await page.context().close();
+  await browser.release(page);
   club.close();
   browser.watched.hosts.delete(new URL(base).host);
 });

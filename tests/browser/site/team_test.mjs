@@ -38,7 +38,7 @@ before(
   { timeout: 120000 }
 );
 
-afterEach(() => Promise.all(browser.chromium.contexts().map(x => x.close())));
+afterEach(() => browser.releaseAll());
 
 after(async () => {
   await browser.stop();
@@ -47,8 +47,7 @@ after(async () => {
 
 /** Opens a page on a phone whose clock shows `now`: by default the Saturday before the second round. */
 async function open(target, { now = '2099-09-12T09:00:00Z', account = '', ...options } = {}) {
-  const page = await openAs(browser, server, account, { ...phone, ...options });
-  await page.clock.setFixedTime(now);
+  const page = await openAs(browser, server, account, { ...phone, fixedTime: now, ...options });
   await page.goto(front.base + target);
   return page;
 }

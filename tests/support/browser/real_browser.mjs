@@ -6,6 +6,7 @@ import { createRequire } from 'node:module';
 import os from 'node:os';
 import path from 'node:path';
 import { fasterAxe } from './axe_source.mjs';
+import { ReusableTab } from './reusable_tab.mjs';
 import { textFaults } from './text_faults.mjs';
 
 const binary = process.env.TOUCHLINE_BINARY_DIR;
@@ -26,6 +27,8 @@ const patienceMs = Number(process.env.TOUCHLINE_PAGE_TIMEOUT_MS ?? 90000);
 export class RealBrowser {
   /** Everything that pages asked for, and what the browser complained about. */
   watched = { hosts: new Set(), complaints: [] };
+  #inUse = new Map();
+  #released = [];
 
   /** Only the full browser has notifications. It resolves no names, so that it cannot call its maker. */
   async start({ hasNotifications = false } = {}) {
@@ -55,21 +58,44 @@ export class RealBrowser {
   }
 
   /**
-   * A page of somebody new. With `expectsRefusals` its failed requests are no complaints. Service
-   * workers would get past a test's `route`, so without `hasWorkers` the browser has none, as over
-   * plain HTTP.
+   * A page of somebody new, in a tab that was released or else in a new one. With `expectsRefusals` its failed requests are no
+   * complaints. Service workers would get past a test's `route`, so without `hasWorkers` the browser has none, as over plain HTTP.
+   * With `fixedTime`, the page's time of day stands still. The other options are those of a browser context.
    */
-  async open({ hasWorkers = false, ...options } = {}) {
-    const context = await this.chromium.newContext({
-      viewport: sizes.desktop,
-      // Without a graphics card every frame of an animation is drawn by a processor.
-      reducedMotion: 'reduce',
-      ...options
-    });
-    if (!hasWorkers) await context.addInitScript(() => delete Navigator.prototype.serviceWorker);
-    const page = await context.newPage();
+  async open({ viewport = sizes.desktop, colorScheme = 'light', reducedMotion = 'reduce', forcedColors = 'none', ...options } = {}) {
+    // Without a graphics card every frame of an animation is drawn by a processor, so motion is reduced.
+    const media = { colorScheme, reducedMotion, forcedColors };
+    const kind = JSON.stringify(options);
+    const at = this.#released.findIndex(x => x.kind === kind);
+    const [{ tab }] = at >= 0 ? this.#released.splice(at, 1) : [{ tab: await this.#newTab({ viewport, ...media, ...options }) }];
+    if (at >= 0) await Promise.all([tab.page.setViewportSize(viewport), tab.page.emulateMedia({ media: null, ...media })]);
+    this.#inUse.set(tab.page, { kind, tab });
     // On a busy machine everything takes its time.
-    page.setDefaultTimeout(patienceMs);
+    tab.page.setDefaultTimeout(patienceMs);
+    this.#watch(tab.page);
+    return tab.page;
+  }
+
+  /**
+   * Ends the use of a page, and keeps its tab for `open`. The tab keeps only its HTTP cache, so a test that measures what a first
+   * visit loads must close its pages instead.
+   */
+  async release(page) {
+    const used = this.#inUse.get(page);
+    if (!this.#inUse.delete(page)) return;
+    if (await used.tab.reset()) this.#released.push(used);
+    else await page.context().close();
+  }
+
+  releaseAll() {
+    return Promise.all([...this.#inUse.keys()].map(x => this.release(x)));
+  }
+
+  async #newTab({ hasWorkers = false, fixedTime, ...options }) {
+    const context = await this.chromium.newContext(options);
+    if (!hasWorkers) await context.addInitScript(() => delete Navigator.prototype.serviceWorker);
+    if (fixedTime) await context.clock.setFixedTime(fixedTime);
+    const page = await context.newPage();
     // The server's HTML stays until the page has its data. Tests are about the page that follows it.
     page.gotoServed = page.goto.bind(page);
     if (options.javaScriptEnabled !== false)
@@ -81,6 +107,10 @@ export class RealBrowser {
           return response;
         };
       }
+    return new ReusableTab(page);
+  }
+
+  #watch(page) {
     let documentUrl = '';
     page.on('request', x => {
       this.watched.hosts.add(new URL(x.url()).host);
@@ -93,7 +123,6 @@ export class RealBrowser {
       if (['error', 'warning'].includes(x.type()) && !page.expectsRefusals && !isOwnStatus)
         this.watched.complaints.push(`${page.url()}: ${x.text()} (${x.location().url})`);
     });
-    return page;
   }
 }
 

@@ -8,7 +8,6 @@ const password = 'a whole sentence';
 
 export class Secretary {
   browser = new RealBrowser();
-  pages = [];
 
   /** @param {RealFront} front The server, which may be a RealNode. */
   constructor(front = new RealFront('new-league')) {
@@ -101,15 +100,14 @@ export class Secretary {
       viewport: { width: 390, height: 844 },
       hasTouch: true,
       locale: 'en-GB',
-      timezoneId: 'Europe/London'
+      timezoneId: 'Europe/London',
+      fixedTime: '2026-08-10T12:00:00Z'
     });
-    this.pages.push(page);
     Object.assign(page, { expectsRefusals: true, actions: 0, questions: [], agrees: false });
     page.on('dialog', dialog => {
       page.questions.push(dialog.message());
       return page.agrees ? dialog.accept() : dialog.dismiss();
     });
-    await page.clock.setFixedTime(new Date('2026-08-10T12:00:00Z'));
     await page.addInitScript(
       x => sessionStorage.setItem('touchline.token', JSON.stringify(x)),
       holder
@@ -119,8 +117,8 @@ export class Secretary {
     return page;
   }
 
-  async closePages() {
-    for (const page of this.pages.splice(0)) await page.context().close();
+  closePages() {
+    return this.browser.releaseAll();
   }
 }
 

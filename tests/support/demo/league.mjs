@@ -6,7 +6,7 @@ import { accounts, Demo } from './demo.mjs';
 export const demo = new Demo();
 
 before(() => demo.start(), { timeout: 120000 });
-afterEach(() => Promise.all(demo.browser.chromium.contexts().map(x => x.close())));
+afterEach(() => demo.browser.releaseAll());
 after(() => demo.stop());
 
 export const api = (method, target, body) => demo.api(accounts.secretary, method, target, body);
