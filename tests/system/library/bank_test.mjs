@@ -209,7 +209,7 @@ describe('the bank', { skip }, () => {
     assert.match(withMemo().text, /the field memo of bank.deposit.*"bank upgrade finish"/);
     await replace(2, 'bank-1');
     await replace(2, 'bank-2');
-    await eventually('the upgrade can be finished', () => finish().status === 0);
+    assert.equal(finish().status, 0);
     await eventually('the new field is accepted', () => withMemo().status === 0);
     assert.match(bank(['send', 'bank.balance', 'account=ann'], '', 'bank-2'), /"705"/);
   });

@@ -287,7 +287,7 @@ describe('the booking example', { skip }, () => {
       return reason ?? '';
     }
     async function finish(file, step) {
-      await eventually(() => run(file, 'upgrade', 'finish').status === 0, 'the upgrade is finished');
+      assert.equal(run(file, 'upgrade', 'finish').status, 0);
       await eventually(async () => (await newestStep()) === step, 'new workflows take the new step');
     }
 

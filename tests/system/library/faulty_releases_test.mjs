@@ -24,17 +24,7 @@ describe('faulty releases', { skip }, () => {
   const upgradeAll = async version => {
     for (const id of [1, 2, 3]) await cluster.upgradeNode(id, versions[version]);
   };
-
-  /** A restarted node can be healthy before its version is in the cluster map. */
-  const finishUpgrade = () =>
-    eventually(
-      () =>
-        cluster.run('', 'upgrade', 'finish').then(
-          () => true,
-          error => assert.match(error.message, /Node \d runs version/)
-        ),
-      'the upgrade is finished'
-    );
+  const finishUpgrade = () => cluster.run('', 'upgrade', 'finish');
 
   /** What the leader and each replica answer. */
   const answers = show =>

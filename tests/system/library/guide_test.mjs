@@ -10,7 +10,7 @@ import { freePorts } from '../../support/free_ports.mjs';
 import { blocksOf } from '../documents/pages.mjs';
 import { Installed } from '../packaging/installed.mjs';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
-import { Project, attempt, skip, source, succeed, useCompilerCache } from './project.mjs';
+import { Project, attempt, skip, source, succeed, useCompilerCache, useFastLinker } from './project.mjs';
 
 const guide = readFileSync(path.join(source, 'docs/developer/actors.md'), 'utf8');
 const workflowGuide = readFileSync(path.join(source, 'docs/developer/workflows.md'), 'utf8');
@@ -25,6 +25,7 @@ test('the guide prints the files of the counter, which has at most 30 lines of C
 test('the commands of the guide lead from an empty folder to a restored cluster', { skip }, async t => {
   const installed = new Installed();
   useCompilerCache(installed.folder);
+  useFastLinker();
   const counter = new Project('counter', path.join(installed.folder, 'counter'));
   const [ports, http] = [await freePorts(3, 1), await freePorts(3, 1)];
   ports.forEach((port, i) => counter.edit('counter.conf', `port = 740${i + 1}`, `port = ${port}`));

@@ -8,7 +8,7 @@ import { freePorts } from '../../support/free_ports.mjs';
 import { Installed } from '../packaging/installed.mjs';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
 import { cached } from '../../support/build_settings.mjs';
-import { Project, attempt, skip, source, succeed, useCompilerCache } from './project.mjs';
+import { Project, attempt, skip, source, succeed, useCompilerCache, useFastLinker } from './project.mjs';
 
 const inProto = [
   ['a duplicate number', 'number: 1001', 'number: 1000', /counter.proto:\d+: error: Get has the same number 1000 as demo.Add/],
@@ -54,6 +54,7 @@ describe('the counter, built against the installed package', { skip }, () => {
   before(() => {
     installed = new Installed();
     useCompilerCache(installed.folder);
+    useFastLinker();
     counter = new Project('counter', path.join(installed.folder, 'my counter'));
     counter.configure('-GNinja', `-DCMAKE_PREFIX_PATH=${installed.prefix}`, `-DCMAKE_CXX_COMPILER=${cached('CMAKE_CXX_COMPILER')}`);
     counter.compile();

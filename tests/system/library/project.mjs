@@ -30,6 +30,11 @@ export function useCompilerCache(folder) {
   Object.assign(process.env, { CMAKE_CXX_COMPILER_LAUNCHER: 'ccache', CCACHE_BASEDIR: folder });
 }
 
+/** For tests that link many programs. The others use the compiler's own linker, as most projects do. */
+export function useFastLinker() {
+  if (spawnSync('mold', ['--version']).status === 0) process.env.LDFLAGS = '-fuse-ld=mold';
+}
+
 export class Project {
   constructor(example, folder) {
     this.folder = folder;

@@ -5,12 +5,13 @@ import { copyFileSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { RealCluster, eventually } from '../../support/cluster/real_cluster.mjs';
 import { Installed } from '../packaging/installed.mjs';
-import { Project, source, succeed, useCompilerCache } from './project.mjs';
+import { Project, source, succeed, useCompilerCache, useFastLinker } from './project.mjs';
 
 export class Seats extends Project {
   constructor() {
     const installed = new Installed();
     useCompilerCache(installed.folder);
+    useFastLinker();
     super(path.join(source, 'tests/data/seats'), path.join(installed.folder, 'seats'));
     this.installed = installed;
     this.configure('-GNinja', `-DCMAKE_PREFIX_PATH=${installed.prefix}`);

@@ -8,7 +8,7 @@ import { after, before, describe, test } from 'node:test';
 import { eventually, RealCluster } from '../../support/cluster/real_cluster.mjs';
 import { unpack } from '../../support/league/stored_files.mjs';
 import { Installed } from '../packaging/installed.mjs';
-import { attempt, Project, skip, source, useCompilerCache } from './project.mjs';
+import { attempt, Project, skip, source, useCompilerCache, useFastLinker } from './project.mjs';
 
 /** What the application's next version declares, by the value of the variable RELEASE. */
 const releases = {
@@ -40,6 +40,7 @@ describe('the parcel service of Touchline 0.4.0', { skip }, () => {
   before(async () => {
     installed = new Installed();
     useCompilerCache(installed.folder);
+    useFastLinker();
     const project = new Project(path.join(source, 'tests/data/parcels'), path.join(installed.folder, 'parcels'));
     project.write('main.cpp', main);
     project.configure('-GNinja', `-DCMAKE_PREFIX_PATH=${installed.prefix}`);
@@ -90,7 +91,7 @@ describe('the parcel service of Touchline 0.4.0', { skip }, () => {
       for (const parcel of ['p11', 'p12'])
         await eventually(async () => (await stageOf(parcel)) === 'BOOKED', `the effect of ${parcel} has run`);
 
-      await eventually(() => run('upgrade finish').catch(() => ''), 'upgrade finish');
+      await run('upgrade finish');
       assert.doesNotMatch(await run('nodes'), /not enabled yet/u);
       await useEverything('p2', 'after');
     });
