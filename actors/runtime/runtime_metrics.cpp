@@ -6,7 +6,31 @@
 #include <caf/actor_system.hpp>
 #include <caf/telemetry/metric_registry.hpp>
 
+#include <string_view>
+#include <unordered_map>
+
 namespace touchline::actors {
+
+namespace {
+
+/// `get_or_add` compares with every counter of the family. That would be a quarter of the time of
+/// a simulated cluster, whose nodes share a registry and start often.
+void add_message_counters(caf::telemetry::metric_family_impl<caf::telemetry::int_counter>& family,
+                          std::vector<caf::telemetry::int_counter*>& by_number) {
+  std::unordered_map<std::string_view, caf::telemetry::int_counter*> existing;
+  auto note = [&existing](auto*, auto* metric, auto* counter) {
+    const auto name = metric->labels().front().value();
+    existing.emplace(std::string_view{name.data(), name.size()}, counter);
+  };
+  family.collect(note);
+  for (const auto& message : catalogue_data::messages()) {
+    const auto found = existing.find(message.name);
+    by_number[message.number - 1]
+      = found != existing.end() ? found->second : family.get_or_add({{"message", message.name}});
+  }
+}
+
+} // namespace
 
 runtime_metrics::runtime_metrics(caf::actor_system& system)
   : handled(catalogue_data::messages().back().number),
@@ -23,10 +47,8 @@ runtime_metrics::runtime_metrics(caf::actor_system& system)
                                                  "Messages handled, by name.", "1", true);
   auto* refused_family = registry.counter_family("touchline", "messages-refused", {"message"},
                                                  "Messages refused, by name.", "1", true);
-  for (auto& message : catalogue_data::messages()) {
-    handled[message.number - 1] = handled_family->get_or_add({{"message", message.name}});
-    refused[message.number - 1] = refused_family->get_or_add({{"message", message.name}});
-  }
+  add_message_counters(*handled_family, handled);
+  add_message_counters(*refused_family, refused);
   records = counter("records", "Records committed.");
   duplicates = counter("duplicates", "Duplicate messages, which had already been handled.");
   redeliveries = counter("redeliveries", "Messages delivered again.");
