@@ -246,7 +246,7 @@ tl::expected<void, refusal> cluster_node::open(const cluster_node_setup& setup) 
          + ". To continue without the damaged data, start the node once with --accept-loss."
          + advice_on_copies()}};
   // Starting again would not help, and CONFLICT tells a service manager so.
-  if (!store && store.error().code == storage::error_code::incompatible)
+  if (!store && store.error().code == storage::error_code::incompatible && setup.id != 0)
     return tl::unexpected<refusal>{{CONFLICT, store.error().text}};
   if (!store)
     return tl::unexpected{actors::to_refusal(store.error())};
