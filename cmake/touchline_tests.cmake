@@ -80,13 +80,14 @@ function(touchline_test_properties name timeout labels)
 endfunction()
 
 # touchline_schedule_test(NAME LABELS): long tests start first, and CTest runs as many at once as the processors can serve. One of
-# CTest's slots is a quarter of a processor. A test that tests/costs.txt does not list is estimated from its labels.
+# CTest's slots is a quarter of a processor. A test that tests/costs.txt does not list is estimated from its labels. Node.js tests
+# with the label "background" run at a low priority beside all others, and use the processors while those wait.
 function(touchline_schedule_test name labels)
   file(STRINGS ${PROJECT_SOURCE_DIR}/tests/costs.txt measured REGEX "^${name} ")
-  if(measured MATCHES " ([0-9]+) +([0-9]+)$")
-    # A test that needs two processors finds them only at the start or the end, and at the end it would run alone.
-    math(EXPR cost "${CMAKE_MATCH_1} + ${CMAKE_MATCH_2} / 8 * 1000")
-    set_tests_properties(${name} PROPERTIES COST ${cost} PROCESSORS ${CMAKE_MATCH_2})
+  if(background IN_LIST labels)
+    set_tests_properties(${name} PROPERTIES COST 10000 PROCESSORS 1 TIMEOUT 4500)
+  elseif(measured MATCHES " ([0-9]+) +([0-9]+)$")
+    set_tests_properties(${name} PROPERTIES COST ${CMAKE_MATCH_1} PROCESSORS ${CMAKE_MATCH_2})
   elseif(page IN_LIST labels)
     set_tests_properties(${name} PROPERTIES COST 15 PROCESSORS 4)
   elseif(cluster IN_LIST labels)
@@ -145,7 +146,10 @@ endfunction()
 function(touchline_node_test name file)
   cmake_parse_arguments(test "" "" "NEEDS;LABELS" ${ARGN})
   file(RELATIVE_PATH file ${PROJECT_SOURCE_DIR}/tests ${CMAKE_CURRENT_SOURCE_DIR}/${file})
-  touchline_add_test(${name} ${PROJECT_SOURCE_DIR}/tests/run_node_test ${file} ${test_NEEDS})
+  if(background IN_LIST test_LABELS)
+    set(priority nice -n 19)
+  endif()
+  touchline_add_test(${name} ${priority} ${PROJECT_SOURCE_DIR}/tests/run_node_test ${file} ${test_NEEDS})
   touchline_test_properties(${name} 1200 "${test_LABELS}")
   # For tests/support/built_program.mjs, which refuses a program that is not declared.
   list(JOIN test_NEEDS " " needs)

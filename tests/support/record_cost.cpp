@@ -4,6 +4,7 @@
 //
 // FILE gets one line: the processor seconds of the command and of every process that it started,
 // the elapsed seconds, and the exit status. The exit status is passed on.
+#include <sched.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
@@ -86,6 +87,10 @@ int main(int argc, char** argv) {
   // The kernel counts only processes that were waited for. Chromium's helpers and killed servers
   // often outlive their parents, so this process adopts them.
   prctl(PR_SET_CHILD_SUBREAPER, 1);
+  // A thread that wakes then waits for its turn, which saves up to a tenth of a test's time in
+  // context switches. The test can run without it.
+  const sched_param batch{};
+  sched_setscheduler(0, SCHED_BATCH, &batch);
   const double started = monotonic_seconds();
   const pid_t child = fork();
   if (child <= 0) {
