@@ -77,14 +77,15 @@ std::optional<refusal> check_squad_revision(const TeamDetails& team, const Messa
   return changed_since_seen(phrase("squad.subject", "{team}'s squad", {{"team", team.name()}}));
 }
 
-/// Whether the team let this player go, by key and name: he comes back as the same player.
-bool was_let_go(const TeamDetails& team, const Player& player) {
+/// The player with this key, if the team has released them and they have not returned.
+const Player* find_released(const TeamDetails& team, const Player& player) {
   const auto& all = team.former_players();
   const auto last = std::find_if(all.rbegin(), all.rend(), [&player](auto& x) {
     return x.player().player() == player.player();
   });
-  return last != all.rend() && last->transfer().empty() && last->player().name() == player.name()
-         && !has_player(team, player.player());
+  const auto is_released
+    = last != all.rend() && last->transfer().empty() && !has_player(team, player.player());
+  return is_released ? &last->player() : nullptr;
 }
 
 std::optional<refusal> check_new(const TeamState& now, const SquadAdd& message) {
@@ -95,12 +96,12 @@ std::optional<refusal> check_new(const TeamState& now, const SquadAdd& message) 
     return refusal{CONFLICT, team_phrases::squad_full(team)};
   if (const auto* other = find_shirt(team, message.player().shirt_number()))
     return shirt_taken_by(team, *other);
-  const auto is_returning = was_let_go(team, message.player());
-  if (is_returning && is_removed_name(message.player().name()))
+  const auto* released = find_released(team, message.player());
+  if (released && is_removed_name(released->name()))
     return refusal{CONFLICT,
                    phrase("player.erased", "This player's details have been erased, so they cannot "
                                            "return to the squad. Register them as a new player.")};
-  if (is_returning)
+  if (released && released->name() == message.player().name())
     return std::nullopt;
   if (auto wrong = check_given_key(now, message.player().player()))
     return refusal{ALREADY_EXISTS, *wrong};

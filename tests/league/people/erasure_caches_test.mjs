@@ -74,11 +74,12 @@ test('the release of an erased player cannot be undone', async () => {
   assert.deepEqual([entry.state, entry.undo], ['IRREVERSIBLE', undefined]);
   assert.match(entry.obstacle, /erased/u);
 
-  // An earlier release offers this request.
-  const undo = { player: { ...player, name: 'Removed player' } };
-  const { status, text } = await server.ask('u12/admin', 'POST', `${team}/players`, undo);
-  assert.equal(status, 409, text);
-  assert.match(text, /erased/u);
+  // An earlier release offers the first request, and a page from before the erasure the second.
+  for (const name of ['Removed player', player.name]) {
+    const { status, text } = await server.ask('u12/admin', 'POST', `${team}/players`, { player: { ...player, name } });
+    assert.equal(status, 409, text);
+    assert.match(text, /erased/u);
+  }
   assert.ok(!(await admin('GET', team)).squad.some(x => x.player === player.player));
 });
 
