@@ -19,7 +19,7 @@ std::shared_ptr<gateway_hooks> start_hooks(gateway& services) {
   return own ? own : std::make_shared<gateway_hooks>();
 }
 
-/// The document is made when it is first asked for, because that would take a third of a start.
+/// The first request builds the document, which would otherwise be a third of the startup time.
 void add_openapi_route(route_list& routes, const route_table& table, const std::string& version) {
   struct lazy_document {
     std::once_flag once;

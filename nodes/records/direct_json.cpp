@@ -30,6 +30,7 @@ struct json_layout {
       declared.push_back(type.field(i));
       has_map = has_map || type.field(i)->is_map();
       is_supported = is_supported && can_write(*type.field(i));
+      has_special_field = has_special_field || is_special(*type.field(i));
     }
     printed = declared;
     std::ranges::stable_sort(printed, {}, [](const field_info* x) {
@@ -51,12 +52,19 @@ struct json_layout {
            && field.type() != field_info::TYPE_DOUBLE;
   }
 
+  /// Protobuf's printer has its own rules for the scalars of proto2, and for NullValue.
+  static bool is_special(const field_info& field) {
+    return (field.has_presence() && !field.containing_oneof() && !field.message_type())
+           || (field.enum_type() && field.enum_type()->file()->package() == "google.protobuf");
+  }
+
   std::vector<const field_info*> declared;
   /// In the order of Protobuf's printer, which has the optional scalars last.
   std::vector<const field_info*> printed;
   bool has_secrets;
   bool is_supported;
   bool has_map = false;
+  bool has_special_field = false;
 };
 
 /// Writes integers, booleans, enums, text, maps of text and messages. Messages with other fields
@@ -70,7 +78,7 @@ public:
 
   void write(const any_message& message) {
     const auto& layout = json_layout::of(message);
-    if (!layout.is_supported) {
+    if (!layout.is_supported || (is_plain_ && layout.has_special_field)) {
       out_ += message_json(message);
       return;
     }

@@ -10,6 +10,9 @@
 #include "nodes/records/direct_json.hpp"
 #include "nodes/records/message_json.hpp"
 
+#include <google/protobuf/descriptor.pb.h>
+#include <google/protobuf/dynamic_message.h>
+
 #include <set>
 
 using namespace touchline;
@@ -115,6 +118,21 @@ BOOST_AUTO_TEST_CASE(plain_json_gives_the_same_text_as_protobuf_for_every_reply)
                  x->GetTypeName() << " at depth " << depth);
     }
   BOOST_TEST(replies > 300U);
+}
+
+BOOST_AUTO_TEST_CASE(plain_json_leaves_proto2_to_protobuf) {
+  google::protobuf::FileDescriptorProto file;
+  file.set_name("old.proto");
+  auto& field = *file.add_message_type()->add_field();
+  file.mutable_message_type(0)->set_name("Old");
+  field.set_name("count");
+  field.set_number(1);
+  field.set_type(google::protobuf::FieldDescriptorProto::TYPE_INT32);
+  // The writer remembers types by their addresses.
+  static google::protobuf::DescriptorPool pool;
+  google::protobuf::DynamicMessageFactory factory;
+  const auto& empty = *factory.GetPrototype(pool.BuildFile(file)->message_type(0));
+  BOOST_TEST(nodes::plain_json(empty) == nodes::message_json(empty));
 }
 
 BOOST_AUTO_TEST_CASE(a_map_is_written_in_the_order_of_its_keys) {
