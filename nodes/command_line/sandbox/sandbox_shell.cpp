@@ -177,7 +177,7 @@ std::optional<int64_t> skipped_ms(const std::string& text, int64_t now_ms) {
   const auto count = shell::to_number(text.substr(0, digits));
   const auto name = text.substr(digits);
   const auto unit = caf::get_as<caf::timespan>(caf::config_value{name == "d" ? "24h" : '1' + name});
-  if (!count || !unit)
+  if (!count || !unit || *unit < std::chrono::milliseconds{1})
     return std::nullopt;
   return static_cast<int64_t>(std::min<uint64_t>(*count, UINT32_MAX))
          * std::chrono::duration_cast<std::chrono::milliseconds>(*unit).count();

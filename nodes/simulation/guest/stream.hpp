@@ -33,7 +33,7 @@ public:
   /// When the next packet arrives that the process has sent to itself, or `never`.
   static int64_t next_own_packet_ns();
 
-  /// Passes those that have arrived to their sockets. False if there are none.
+  /// Passes each such packet that has arrived to its socket. False if there are none.
   static bool dispatch_own_packets();
 
   uint32_t readiness() override;

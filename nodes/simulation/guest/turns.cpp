@@ -46,13 +46,13 @@ void await_resume() {
 }
 
 /// False if nothing was due.
-bool deliver_what_is_due() {
+bool deliver_packets_and_alarms() {
   const auto has_fired = fire_alarms();
   return stream::dispatch_own_packets() || has_fired;
 }
 
 void pass_time(int64_t deadline_ns) {
-  if (deliver_what_is_due())
+  if (deliver_packets_and_alarms())
     return;
   const auto wake_us = with_slack(
     rounded_up_us(std::min({deadline_ns, next_alarm_ns(), stream::next_own_packet_ns()})));
@@ -62,7 +62,7 @@ void pass_time(int64_t deadline_ns) {
     post({frame_kind::idle, 0, rounded_up_us(now_ns()), wake_us, rounded_up_us(last_sync_ns())});
     await_resume();
   }
-  deliver_what_is_due();
+  deliver_packets_and_alarms();
 }
 
 [[gnu::constructor]] void start_process() {

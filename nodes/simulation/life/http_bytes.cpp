@@ -49,7 +49,7 @@ void add_http_header(http_text& message, std::string_view line) {
     letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
   auto& value = message.headers[name];
   value.append(value.empty() ? "" : ", ")
-    .append(line.substr(std::min(line.find_first_not_of(": ", colon), line.size())));
+    .append(line.substr(std::min(line.find_first_not_of(" \t", colon + 1), line.size())));
 }
 
 std::optional<std::string> http_body(const http_text& head, std::string_view rest, bool has_ended) {

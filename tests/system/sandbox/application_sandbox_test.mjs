@@ -42,6 +42,7 @@ test('the calls of a paused effect are listed, and timers fire when time is move
   const call = await sandbox.effect(x => x.kind === 'pending call');
   assert.match(`${call.to} ${call.subject} ${call.count}`, /^payment\.charge booking\/kept#\d+ 0$/u);
   assert.equal(await seatsIn(sandbox), 5);
+  await assert.rejects(sandbox.must('sandbox skip 90000000us'), /not a valid time/u);
   await sandbox.must('sandbox skip 1h');
   assert.equal(await seatsIn(sandbox), 8);
 });
