@@ -80,26 +80,32 @@ function(touchline_test_properties name timeout labels)
 endfunction()
 
 # touchline_schedule_test(NAME LABELS): long tests start first, and CTest runs as many at once as the processors can serve. One of
-# CTest's slots is a quarter of a processor. A test that tests/costs.txt does not list is estimated from its labels. Node.js tests
+# CTest's slots is a hundredth of a processor. A test that tests/costs.txt does not list is estimated from its labels. Node.js tests
 # with the label "background" run at a low priority beside all others, and use the processors while those wait.
 function(touchline_schedule_test name labels)
-  file(STRINGS ${PROJECT_SOURCE_DIR}/tests/costs.txt measured REGEX "^${name} ")
   if(background IN_LIST labels)
     set_tests_properties(${name} PROPERTIES COST 10000 PROCESSORS 1 TIMEOUT 4500)
-  elseif(measured MATCHES " ([0-9]+) +([0-9]+)$")
-    set_tests_properties(${name} PROPERTIES COST ${CMAKE_MATCH_1} PROCESSORS ${CMAKE_MATCH_2})
+    return()
+  endif()
+  file(STRINGS ${PROJECT_SOURCE_DIR}/tests/costs.txt measured REGEX "^${name} ")
+  if(measured MATCHES " ([0-9]+) +([0-9]+)$")
+    set_tests_properties(${name} PROPERTIES COST ${CMAKE_MATCH_1})
+    set(quarters ${CMAKE_MATCH_2})
   elseif(page IN_LIST labels)
-    set_tests_properties(${name} PROPERTIES COST 15 PROCESSORS 4)
+    set_tests_properties(${name} PROPERTIES COST 15)
+    set(quarters 4)
   elseif(cluster IN_LIST labels)
-    set_tests_properties(${name} PROPERTIES COST 10 PROCESSORS 2)
+    set_tests_properties(${name} PROPERTIES COST 10)
+    set(quarters 2)
   else()
-    set_tests_properties(${name} PROPERTIES PROCESSORS 3)
+    set(quarters 3)
   endif()
   # Under a sanitizer, even a test that mostly waits needs a whole processor.
-  get_test_property(${name} PROCESSORS slots)
-  if(TOUCHLINE_SANITIZE AND slots LESS 4)
-    set_tests_properties(${name} PROPERTIES PROCESSORS 4)
+  if(TOUCHLINE_SANITIZE)
+    set(quarters 4)
   endif()
+  math(EXPR slots "25 * ${quarters}")
+  set_tests_properties(${name} PROPERTIES PROCESSORS ${slots})
 endfunction()
 
 # touchline_tests(PROGRAM TESTS ... [SOURCES ...] LINKS ... [PREFIX text] [BATCH N] [NEEDS target...] [APART NAME...] [LABELS ...] [TIMEOUT SECONDS]):

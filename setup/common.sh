@@ -49,8 +49,8 @@ clean_commit() {
   [ -n "$changes" ] || git -C "$touchline_root" rev-parse --verify --quiet HEAD || true
 }
 
-# The value for ctest -j that fills the machine. One slot is a quarter of a processor (tests/costs.txt).
-touchline_test_slots() { echo "$((4 * $(nproc)))"; }
+# The value for ctest -j that fills the machine. One slot is a hundredth of a processor (cmake/touchline_tests.cmake).
+touchline_test_slots() { echo "$((100 * $(nproc)))"; }
 
 # duration SECONDS: for example "12 min 5 s".
 duration() {

@@ -19,12 +19,15 @@ async function playPart(part, seeds, coverage) {
   const reports = new Map();
   let hasShrunk = false;
   for (const seed of seeds) {
+    // The reports come at the end, so this line is all that names a seed which hangs or throws.
+    console.error(`Playing seed ${seed}`);
     const outcome = await playSeed(seed, { steps, coverage });
     // One fault can break many seeds, and shrinking them all would exceed the test's time limit.
     const shrinks = outcome.broken.length > 0 && !hasShrunk;
     hasShrunk ||= shrinks;
     const { layout, server } = outcome.played;
     const name = `seed ${seed} keeps every invariant (${layout}, ${server})`;
+    if (outcome.report) console.error(`Seed ${seed} has broken: ${outcome.broken.join(', ')}`);
     reports.set(name, shrinks ? await explain(outcome) : outcome.report);
   }
   for (const property of twinProperties) {

@@ -1,7 +1,7 @@
 // A browser's tab that can be handed to the next test case. Loading the app in it again takes half the time, because the browser
 // keeps the tab's process and its compiled scripts.
 
-/** What these methods change cannot be put back, so a tab is not used again after one of them. */
+/** These methods change state that cannot be reset, so a tab is not reused after a call to one of them. */
 const lastingMethods = {
   page: ['close', 'exposeBinding', 'exposeFunction', 'routeWebSocket', 'setContent', 'setExtraHTTPHeaders'],
   clock: ['fastForward', 'install', 'pauseAt', 'resume', 'runFor', 'setFixedTime', 'setSystemTime'],
