@@ -2,9 +2,7 @@
 
 #include "messages/runtime/query_options.pb.h"
 #include "messages/runtime/redact.hpp"
-#include "messages/runtime/workflows.hpp"
 #include "nodes/records/message_json.hpp"
-#include "touchline/detail/entity_adapter.hpp"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
@@ -255,11 +253,6 @@ std::string direct_json(const google::protobuf::Message& message) {
 
 std::string plain_json(const google::protobuf::Message& message) {
   return has_payloads(message) ? message_json(message) : write_json(message, true);
-}
-
-bool has_payloads(const google::protobuf::Message& message) {
-  const auto* file = message.GetDescriptor()->file();
-  return file == WorkflowState::descriptor()->file() || file == EntityReply::descriptor()->file();
 }
 
 } // namespace touchline::nodes

@@ -16,7 +16,4 @@ std::string direct_json(const google::protobuf::Message& message);
 /// The same text as `message_json`, except that invisible Unicode characters are not escaped.
 std::string plain_json(const google::protobuf::Message& message);
 
-/// Whether `message_json` shows the fields of the payloads in this message.
-bool has_payloads(const google::protobuf::Message& message);
-
 } // namespace touchline::nodes

@@ -3,7 +3,6 @@
 #include "messages/runtime/payload.hpp"
 #include "messages/runtime/redact.hpp"
 #include "messages/runtime/workflows.hpp"
-#include "nodes/records/direct_json.hpp"
 #include "touchline/detail/entity_adapter.hpp"
 
 #include <google/protobuf/util/json_util.h>
@@ -98,6 +97,11 @@ json body_of(const answer& reply, const message_info& info) {
   if (reply.body.empty() && info.mode != message_mode::read)
     return json::parse(message_json(*body));
   return to_json(*body);
+}
+
+bool has_payloads(const google::protobuf::Message& message) {
+  const auto* file = message.GetDescriptor()->file();
+  return file == WorkflowState::descriptor()->file() || file == EntityReply::descriptor()->file();
 }
 
 } // namespace touchline::nodes

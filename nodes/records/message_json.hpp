@@ -19,4 +19,7 @@ std::string message_json(const google::protobuf::Message& message);
 /// The body of an answer to a message, of the type that the catalogue names; null for none.
 nlohmann::json body_of(const answer& reply, const message_info& info);
 
+/// Whether `message_json` shows the fields of the payloads in this message.
+bool has_payloads(const google::protobuf::Message& message);
+
 } // namespace touchline::nodes
