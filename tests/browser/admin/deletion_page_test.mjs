@@ -16,7 +16,7 @@ before(async () => {
   await secretary.api('PATCH', '/v1/pyramids/millbrook', { settings: { name: 'Millbrook' } });
 });
 
-afterEach(() => secretary.closePages());
+afterEach(() => secretary.browser.releaseAll());
 
 after(() => secretary.stop());
 

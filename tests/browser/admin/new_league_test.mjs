@@ -103,7 +103,7 @@ async function startNextSeason(page, season) {
 }
 
 before(() => secretary.start(), { timeout: 180000 });
-afterEach(() => secretary.closePages());
+afterEach(() => secretary.browser.releaseAll());
 after(() => secretary.stop());
 
 test('three divisions with reserves and shared grounds are set up on a phone', async t => {

@@ -20,7 +20,7 @@ const hasChoices = (...wanted) => eventually(async () => String(await choices())
 const chosen = (page, name) => page.locator(`[name="${name}"]`).inputValue();
 
 before(() => secretary.start());
-afterEach(() => secretary.closePages());
+afterEach(() => secretary.browser.releaseAll());
 after(() => secretary.stop());
 
 test('fixtures only is preselected for a new league, division and cup of young children', async () => {

@@ -51,5 +51,5 @@ test('an operator limits, suspends and resumes a league', async () => {
   await tap(operator, 'Resume league');
   await sees(operator, 'The league has been resumed.');
   assert.deepEqual((await site.api('GET', '/v1/usage?suspended=true')).leagues, []);
-  await site.closePages();
+  await site.browser.releaseAll();
 });

@@ -32,7 +32,7 @@ before(async () => {
   }
 });
 
-afterEach(() => secretary.closePages());
+afterEach(() => secretary.browser.releaseAll());
 
 after(() => secretary.stop());
 

@@ -22,7 +22,7 @@ before(async () => {
     ]
   });
 });
-afterEach(() => secretary.closePages());
+afterEach(() => secretary.browser.releaseAll());
 after(() => secretary.stop());
 
 test('a wrong result is corrected and the season started again in at most 20 taps', async () => {

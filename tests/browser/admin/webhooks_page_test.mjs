@@ -13,7 +13,7 @@ const list = '/settings/webhooks';
 
 before(() => site.start());
 afterEach(async () => {
-  await site.closePages();
+  await site.browser.releaseAll();
   for (const { name } of await site.webhooks()) await site.request('DELETE', `/v1/webhooks/${name}?tenant=en`);
   assert.deepEqual(site.browser.watched.complaints, []);
 });

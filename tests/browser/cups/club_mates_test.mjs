@@ -46,7 +46,7 @@ before(async () => {
     await secretary.api('POST', '/v1/pyramids/vale/clubs', { name, teams: [name, `${name} Reserves`].map(keyOf) });
 });
 
-afterEach(() => secretary.closePages());
+afterEach(() => secretary.browser.releaseAll());
 after(() => secretary.stop());
 
 test('a whole bracket of 13 teams, with a plate and clubs kept apart, takes at most 20 taps', async () => {

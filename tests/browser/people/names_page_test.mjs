@@ -28,7 +28,7 @@ before(async () => {
   holder = await site.leagueAdministrator('en/sam');
   site.token = holder.token;
 });
-afterEach(() => site.closePages());
+afterEach(() => site.browser.releaseAll());
 after(() => site.stop());
 
 test('History names the authors of the time and officials, and writes amounts as the Money page does', async () => {

@@ -28,7 +28,8 @@ export class RealBrowser {
   /** Everything that pages asked for, and what the browser complained about. */
   watched = { hosts: new Set(), complaints: [] };
   #inUse = new Map();
-  #released = [];
+  /** Lists of tabs, by the options that cannot be changed. */
+  #released = new Map();
 
   /** Only the full browser has notifications. It resolves no names, so that it cannot call its maker. */
   async start({ hasNotifications = false } = {}) {
@@ -58,7 +59,7 @@ export class RealBrowser {
   }
 
   /**
-   * A page of somebody new, in a tab that was released or else in a new one. With `expectsRefusals` its failed requests are no
+   * Opens a page with empty storage, in a released tab or else a new one. With `expectsRefusals`, its failed requests are not
    * complaints. Service workers would get past a test's `route`, so without `hasWorkers` the browser has none, as over plain HTTP.
    * With `fixedTime`, the page's time of day stands still. The other options are those of a browser context.
    */
@@ -66,9 +67,9 @@ export class RealBrowser {
     // Without a graphics card every frame of an animation is drawn by a processor, so motion is reduced.
     const media = { colorScheme, reducedMotion, forcedColors };
     const kind = JSON.stringify(options);
-    const at = this.#released.findIndex(x => x.kind === kind);
-    const [{ tab }] = at >= 0 ? this.#released.splice(at, 1) : [{ tab: await this.#newTab({ viewport, ...media, ...options }) }];
-    if (at >= 0) await Promise.all([tab.page.setViewportSize(viewport), tab.page.emulateMedia({ media: null, ...media })]);
+    let tab = this.#released.get(kind)?.shift();
+    if (tab) await Promise.all([tab.page.setViewportSize(viewport), tab.page.emulateMedia({ media: null, ...media })]);
+    else tab = await this.#newTab({ viewport, ...media, ...options });
     this.#inUse.set(tab.page, { kind, tab });
     // On a busy machine everything takes its time.
     tab.page.setDefaultTimeout(patienceMs);
@@ -81,9 +82,10 @@ export class RealBrowser {
    * visit loads must close its pages instead.
    */
   async release(page) {
-    const used = this.#inUse.get(page);
-    if (!this.#inUse.delete(page)) return;
-    if (await used.tab.reset()) this.#released.push(used);
+    if (!this.#inUse.has(page)) return;
+    const { kind, tab } = this.#inUse.get(page);
+    this.#inUse.delete(page);
+    if (await tab.reset()) this.#released.set(kind, [...(this.#released.get(kind) ?? []), tab]);
     else await page.context().close();
   }
 

@@ -116,10 +116,6 @@ export class Secretary {
     await page.goto(this.front.base + address);
     return page;
   }
-
-  closePages() {
-    return this.browser.releaseAll();
-  }
 }
 
 /** Taps the button or link with this name, or the summary of a folded section. */
