@@ -245,7 +245,8 @@ tl::expected<void, refusal> cluster_node::open(const cluster_node_setup& setup) 
        store.error().text
          + ". To continue without the damaged data, start the node once with --accept-loss."
          + advice_on_copies()}};
-  // Starting again would not help, and CONFLICT tells a service manager so.
+  // CONFLICT gives exit status 2, which stops a service manager from restarting the node. A single
+  // server keeps STORAGE_FAILED, which embedding programs already get.
   if (!store && store.error().code == storage::error_code::incompatible && setup.id != 0)
     return tl::unexpected<refusal>{{CONFLICT, store.error().text}};
   if (!store)

@@ -17,7 +17,7 @@ namespace touchline::simulated {
 /// Longer than any delay between a record and what follows from it, such as a partition's tick.
 inline constexpr int64_t default_quiet_us = 300'000;
 
-/// A skip wakes the hosts at most this often.
+/// The maximum number of steps into which a skip is divided.
 inline constexpr int64_t max_skip_steps = 24;
 
 /// Processes that keep writing for this long have not settled.
