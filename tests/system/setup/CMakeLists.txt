@@ -5,3 +5,11 @@ foreach(suite compiler_cache progress test_targets check check_lint covered_path
   set_tests_properties(${suite}_script_test PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77)
   touchline_schedule_test(${suite}_script_test "")
 endforeach()
+
+# protoc has no warning for any .proto file that the build compiles from the project's root.
+set(patterns actors bench messages nodes server tests/runtime tests/support)
+list(TRANSFORM patterns REPLACE "(.+)" "${PROJECT_SOURCE_DIR}/\\1/*.proto")
+file(GLOB_RECURSE protos RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS ${patterns})
+touchline_protoc_command(protoc ${PROJECT_SOURCE_DIR})
+touchline_add_test(protoc_warnings_test ${protoc} --fatal_warnings --descriptor_set_out=/dev/null ${protos})
+touchline_schedule_test(protoc_warnings_test "")
