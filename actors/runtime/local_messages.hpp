@@ -8,6 +8,7 @@
 #include "actors/runtime/partitions/inspection.hpp"
 #include "actors/runtime/partitions/outbox.hpp"
 #include "actors/runtime/partitions/snapshot_sweep.hpp"
+#include "actors/runtime/supervision/failure_history.hpp"
 #include "messages/runtime/error.hpp"
 #include "messages/runtime/header.hpp"
 #include "storage/write_batch.hpp"
@@ -16,6 +17,7 @@
 #include <caf/message.hpp>
 #include <caf/type_id.hpp>
 
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -72,6 +74,8 @@ struct entity_outcome {
   /// Null unless it concerns the entity's effects.
   std::shared_ptr<effect_changes> effects;
   std::optional<deadline_hold> hold = {};
+  /// How long the entity's actor worked on the message.
+  std::chrono::nanoseconds handler_time = {};
 };
 
 /// Sent when an entity's actor ends because of a failure.
@@ -110,6 +114,16 @@ struct entity_snapshot {
   bool is_rebuilt = false;
   /// The deadline of the rebuilt state; 0 for none.
   std::optional<int64_t> deadline_ms = {};
+};
+
+/// Asks an entity's actor for `entity_measured`, once it is loaded.
+struct measure_request {};
+
+struct entity_measured {
+  uint64_t slot = 0;
+  uint64_t incarnation = 0;
+  uint64_t state_bytes = 0;
+  load_source loaded_from;
 };
 
 /// Asks an entity's actor to set the next message aside, because its handler failed too often.
@@ -262,6 +276,10 @@ CAF_BEGIN_TYPE_ID_BLOCK(touchline_rebuilding, first_custom_type_id + 490)
   CAF_ADD_TYPE_ID(touchline_rebuilding, (touchline::actors::sweep_page))
   CAF_ADD_TYPE_ID(touchline_rebuilding, (touchline::actors::rebuild_request))
   CAF_ADD_TYPE_ID(touchline_rebuilding, (touchline::actors::rebuild_status))
+  CAF_ADD_TYPE_ID(touchline_rebuilding, (touchline::actors::load_query))
+  CAF_ADD_TYPE_ID(touchline_rebuilding, (touchline::actors::load_rows))
+  CAF_ADD_TYPE_ID(touchline_rebuilding, (touchline::actors::measure_request))
+  CAF_ADD_TYPE_ID(touchline_rebuilding, (touchline::actors::entity_measured))
 CAF_END_TYPE_ID_BLOCK(touchline_rebuilding)
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::entity_outcome)
@@ -298,3 +316,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::load_request)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::sweep_page)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::rebuild_request)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::rebuild_status)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::load_query)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::load_rows)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::measure_request)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::entity_measured)

@@ -119,6 +119,14 @@ operator_result<cluster::Inspection> cluster_questions::inspect(const std::strin
   });
 }
 
+operator_result<cluster::TopSample> cluster_questions::top(const cluster::TopQuery& query) {
+  Request question;
+  *question.mutable_admin()->mutable_top() = query;
+  return ask(std::move(question)).map([](Reply reply) {
+    return answer_of(reply, std::move(*reply.mutable_admin()->mutable_top()));
+  });
+}
+
 operator_result<cluster::SupervisorTree> cluster_questions::supervisors() {
   Request question;
   question.mutable_admin()->set_supervisors(true);
@@ -149,6 +157,12 @@ operator_result<done> cluster_questions::restart(const std::string& address) {
   Request question;
   question.mutable_admin()->mutable_order()->set_what(cluster::EntityOrder::RESTART);
   question.mutable_admin()->mutable_order()->set_address(address);
+  return act(std::move(question));
+}
+
+operator_result<done> cluster_questions::inject_fault(const cluster::FaultOrder& order) {
+  Request question;
+  *question.mutable_admin()->mutable_fault() = order;
   return act(std::move(question));
 }
 

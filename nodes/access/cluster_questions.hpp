@@ -82,6 +82,9 @@ public:
   /// A page of entities by address; `query.after` is `next` of the page before.
   operator_result<cluster::ActorsPage> actors(const cluster::ActorsQuery& query);
 
+  /// One sample of the busiest entities.
+  operator_result<cluster::TopSample> top(const cluster::TopQuery& query);
+
   /// The state of an entity, now or (`position` > 0) after that record.
   operator_result<cluster::Inspection> inspect(const std::string& address, uint64_t position = 0);
 
@@ -99,6 +102,9 @@ public:
   /// Ends the actor of an entity as a defect would; its supervisor starts it again. NOT_FOUND when
   /// it is not in memory.
   operator_result<done> restart(const std::string& address);
+
+  /// Makes an actor fail, or kills a node a moment later. FORBIDDEN outside the demo.
+  operator_result<done> inject_fault(const cluster::FaultOrder& order);
 
   /// Makes an entity leave memory, with a snapshot. UNAVAILABLE when it is busy.
   operator_result<done> passivate(const std::string& address);

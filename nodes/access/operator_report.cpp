@@ -22,7 +22,10 @@ json to_json(const cluster::Failure& x) {
   return {{"time_ms", x.time_ms()},
           {"partition", x.partition()},
           {"address", x.address()},
-          {"cause", x.text()}};
+          {"cause", x.text()},
+          {"has_restarted", x.has_restarted()},
+          {"snapshot_position", x.snapshot_position()},
+          {"replayed_records", x.replayed_records()}};
 }
 
 } // namespace

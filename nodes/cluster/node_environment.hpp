@@ -129,6 +129,8 @@ struct node_environment {
   std::vector<std::filesystem::path> peer_files;
   /// No cluster: a disk that fails ends the node. One of several stays, and says so when asked.
   bool alone = false;
+  /// Set only by `demo --cluster`: an operator may make actors fail, and kill the node.
+  bool is_demo = false;
   std::string identity_key;
   /// This start of the node; without a mark when it is alone.
   Life life;

@@ -295,13 +295,6 @@ result told(session& with, const nodes::operator_result<nodes::done>& done, std:
   return sentence(std::move(text), std::move(data));
 }
 
-result restart(session& with, const invocation& how) {
-  const auto& address = how.argument(0);
-  return told(with, with.questions().restart(address),
-              "Stopped " + address + ". Its supervisor will restart it from its stored state.",
-              {{"address", address}});
-}
-
 result passivate(session& with, const invocation& how) {
   const auto& address = how.argument(0);
   return told(with, with.questions().passivate(address),
@@ -330,10 +323,6 @@ result snapshot(session& with, const invocation&) {
                {{"entities", x.entities()}, {"logs", x.logs()}, {"unreached", begun->unreached}});
   out.after = missing_text(begun->unreached);
   return out;
-}
-
-std::string ask_restart(const invocation& how) {
-  return "Restart the actor of " + how.argument(0) + "?";
 }
 
 } // namespace
@@ -396,14 +385,7 @@ std::vector<command> actor_family() {
      "tail " + kind + "/*",
      nullptr,
      tail},
-    {"restart",
-     {address},
-     {},
-     "Restart an entity's actor",
-     "The actor reloads its snapshot and records. Queued messages are kept.",
-     "restart " + example,
-     ask_restart,
-     restart},
+    restart_command(),
     {"passivate",
      {address},
      {},

@@ -25,7 +25,7 @@ std::vector<command> effect_family();
 /// send.
 std::vector<command> action_family();
 
-/// actors, inspect, at, supervisors, metrics, tail, restart, passivate, log-level, snapshot.
+/// top, actors, inspect, at, supervisors, metrics, tail, restart, passivate, log-level, snapshot.
 std::vector<command> actor_family();
 
 /// All commands: the families, the shell's own (help, login, whoami, exit), and the application's.
@@ -35,7 +35,11 @@ const command_table& all_commands();
 command_table all_commands_and(std::vector<command> more);
 
 /// Parts of `actor_family`.
+command restart_command();
 command rebuild_command();
+command top_command();
+command supervisors_command();
+command metrics_command();
 command schedules_command();
 
 } // namespace touchline::shell

@@ -164,6 +164,7 @@ caf::behavior entity_actor::make_behavior() {
   return {[this](load_request) { continue_load(); },
           [this](passivate_request) { when_loaded([this] { passivate(); }); },
           [this](snapshot_request) { when_loaded([this] { write_snapshot(); }); },
+          [this](measure_request) { when_loaded([this] { report_size(); }); },
           [this](const set_aside_request& x) { when_loaded([this, x] { set_aside(x); }); }};
 }
 
@@ -186,6 +187,7 @@ void entity_actor::handler_timed_out(const std::string& why, bool while_loading)
 
 void entity_actor::handle(const header& sent, uint32_t number,
                           const google::protobuf::Message& body) {
+  handling_since_ = std::chrono::steady_clock::now();
   const auto renamed = with_unused_id(sent, number, body);
   const auto& head = renamed ? *renamed : sent;
   const log_context flow{head};
@@ -347,6 +349,7 @@ std::optional<refusal> entity_actor::check_reply_types(const encoded_decision& d
 }
 
 void entity_actor::set_aside(const set_aside_request& request) {
+  handling_since_ = std::chrono::steady_clock::now();
   auto number = number_of_message(request.content);
   const auto& sent = request.content.get_as<header>(0);
   const auto& body = *body_of_message(request.content);
@@ -683,11 +686,9 @@ void entity_actor::commit(const header& head, Record x, entity_outcome outcome) 
   }
   note_deadline(has_changed_timers, outcome);
   outcome.is_deleted = ending_.has_value();
-  outcome.slot = slot_;
-  outcome.incarnation = incarnation_;
   outcome.kind = outcome_kind::recorded;
   outcome.position = position_;
-  send(partition_, std::move(outcome));
+  send_outcome(std::move(outcome));
 }
 
 bool entity_actor::address_messages(const header& head,
@@ -732,12 +733,17 @@ void entity_actor::respond(outcome_kind kind, answer reply,
                            std::shared_ptr<effect_changes> effects) {
   entity_outcome outcome;
   outcome.effects = std::move(effects);
-  outcome.slot = slot_;
-  outcome.incarnation = incarnation_;
   outcome.kind = kind;
   outcome.position = reply.position;
   outcome.is_deleted = ending_.has_value();
   outcome.reply = std::move(reply);
+  send_outcome(std::move(outcome));
+}
+
+void entity_actor::send_outcome(entity_outcome outcome) {
+  outcome.slot = slot_;
+  outcome.incarnation = incarnation_;
+  outcome.handler_time = std::chrono::steady_clock::now() - handling_since_;
   send(partition_, std::move(outcome));
 }
 

@@ -25,6 +25,7 @@
 #include <caf/event_based_actor.hpp>
 
 #include <atomic>
+#include <chrono>
 #include <deque>
 #include <map>
 #include <memory>
@@ -100,6 +101,7 @@ private:
   void put_idle_snapshot(storage::write_batch& batch, const std::string& bytes) const;
   void passivate();
   void write_snapshot();
+  void report_size();
   /// Nothing if the state is too large to store; the entity is then loaded from its records.
   std::optional<std::string> take_snapshot();
   void fail(ErrorCode code, std::string text, bool while_activating);
@@ -144,6 +146,7 @@ private:
   void add_outgoing(const header& head, const outgoing_message& message, const std::string& to,
                     uint64_t call, Record& record, std::vector<delivery>& out) const;
   void respond(outcome_kind kind, answer reply, std::shared_ptr<effect_changes> effects = {});
+  void send_outcome(entity_outcome outcome);
   void remember(const std::string& id, answered_command command);
   void forget_oldest();
   void forget_stored();
@@ -212,6 +215,9 @@ private:
   bool must_rebuild_;
   bool is_loading_ = true;
   bool has_failed_ = false;
+  load_source loaded_from_;
+  /// When the actor took the message that is being handled.
+  std::chrono::steady_clock::time_point handling_since_;
   /// What arrived while the entity was loading. The partition limits its number.
   std::vector<std::function<void()>> held_;
   /// While the state is being rebuilt: the stored snapshot, without its state.

@@ -20,6 +20,7 @@ tl::expected<void, refusal> entity_actor::begin_load() {
   snapshot_bytes_ = loaded->stored_bytes;
   if (loaded->is_used) {
     position_ = x.position();
+    loaded_from_.snapshot_position = position_;
     take_marks_and_timers(x);
     return {};
   }
@@ -51,6 +52,7 @@ tl::expected<bool, refusal> entity_actor::load_step() {
   if (auto applied = apply_records(kind_, entity_, page->records, environment_->guard.get(), call);
       !applied)
     return tl::unexpected{std::move(applied.error())};
+  loaded_from_.replayed_records += page->records.size();
   for (auto& x : page->records) {
     // A stream that was loaded after a deletion starts after the tombstone.
     if (x.position() != position_ + 1 && position_ != 0 && !ending_)
@@ -159,6 +161,11 @@ void entity_actor::write_snapshot() {
   entity_snapshot out{slot_, incarnation_, {}};
   out.batch.put_snapshot(address_, position_, *bytes);
   send(partition_, std::move(out));
+}
+
+void entity_actor::report_size() {
+  send(partition_,
+       entity_measured{slot_, incarnation_, entity_->state_message().ByteSizeLong(), loaded_from_});
 }
 
 } // namespace touchline::actors

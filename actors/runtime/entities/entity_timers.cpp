@@ -132,13 +132,11 @@ bool entity_actor::holds_deletion(const header& head, uint32_t number,
 
 void entity_actor::respond_held(const deadline_hold& hold) {
   entity_outcome outcome;
-  outcome.slot = slot_;
-  outcome.incarnation = incarnation_;
   outcome.position = position_;
   // As a repeat, it needs no confirmation by a majority.
   outcome.reply = {{}, OK, {}, {}, position_, true};
   outcome.hold = hold;
-  send(partition_, std::move(outcome));
+  send_outcome(std::move(outcome));
 }
 
 } // namespace touchline::actors

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -41,6 +42,29 @@ struct entity_rows {
   std::vector<entity_row> rows;
 };
 
+/// How busy are the entities in memory? Answered with `load_rows`. Unlike the other questions, it
+/// makes the entities whose states have changed measure them, for the next answer.
+struct load_query {
+  /// See fits_pattern.
+  std::string pattern;
+};
+
+struct load_row {
+  std::string address;
+  /// Both are from the last full interval; see load_meter.hpp.
+  double messages_per_second = 0;
+  double handler_ms_per_second = 0;
+  uint32_t waiting = 0;
+  uint32_t restarts = 0;
+  /// Nothing until the state has been measured.
+  std::optional<uint64_t> state_bytes;
+};
+
+/// In no particular order.
+struct load_rows {
+  std::vector<load_row> rows;
+};
+
 /// How many entities are in memory? Answered with `census`.
 struct census_query {};
 
@@ -55,6 +79,8 @@ struct census {
 /// NOT_FOUND when it is not in memory.
 struct restart_request {
   std::string address;
+  /// It is supervised as a failure, with a delay and a limit, which an operator's restart is not.
+  bool is_fault = false;
 };
 
 /// Makes an entity leave memory. Answered with `answer`: NOT_FOUND when it is not in memory,

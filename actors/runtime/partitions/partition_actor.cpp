@@ -55,6 +55,7 @@ partition_actor::partition_actor(caf::actor_config& config, partition_environmen
     archiver_{options_, index, now_ms()} {
   environment_.entities->running->fetch_add(1);
   started_ms_ = now_ms();
+  interval_ = load_interval{started_ms_};
   set_default_handler([this](caf::message& content) -> caf::skippable_result {
     receive(content);
     return caf::delegated<caf::message>{};
@@ -66,8 +67,9 @@ partition_actor::partition_actor(caf::actor_config& config, partition_environmen
     for (auto& [id, x] : slots_)
       if (x.actor && x.actor.address() == down.source) {
         entity_ended({id, x.incarnation, UNAVAILABLE,
-                      std::exchange(x.ended_by_operator, false) ? "restarted by an operator"
-                                                                : to_string(down.reason),
+                      x.ended_by == forced_end::restart ? "restarted by an operator"
+                      : x.ended_by == forced_end::fault ? "a fault was injected"
+                                                        : to_string(down.reason),
                       false});
         return;
       }
@@ -92,7 +94,9 @@ caf::behavior partition_actor::make_behavior() {
           [this](activity_query x) { return current_activity(x); },
           [this](const entity_rows_query& x) { return rows(x); },
           [this](census_query) { return take_census(); },
-          [this](const restart_request& x) { return restart_entity_now(x.address); },
+          [this](const load_query& x) { return loads(x); },
+          [this](const entity_measured& x) { take_measurement(x); },
+          [this](const restart_request& x) { return restart_entity_now(x); },
           [this](const passivate_entity& x) { return passivate_now(x.address); },
           [this](snapshot_all) { return snapshot_entities(); },
           [this](entity_snapshot& x) { take_snapshot(x); },
@@ -322,6 +326,8 @@ void partition_actor::finish(entity_outcome& outcome) {
   ++handled_;
   x->failures_in_a_row = 0;
   ++x->handled;
+  x->load.add(interval_, outcome.handler_time);
+  x->has_stale_size = x->has_stale_size || outcome.kind == outcome_kind::recorded;
   x->position = std::max(x->position, outcome.position);
   touch(*x);
   if (outcome.is_deleted)
@@ -931,6 +937,10 @@ void partition_actor::start(slot& x) {
   x.actor = spawn<entity_actor>(environment_.entities, *x.kind, x.address, x.id, x.incarnation,
                                 caf::actor{this}, x.is_rebuilding);
   monitor(x.actor);
+  x.ended_by = forced_end::none;
+  x.has_stale_size = true;
+  if (x.is_restarting)
+    send(x.actor, measure_request{});
   for (auto& message : x.waiting)
     hand_over(x, message);
 }
@@ -951,8 +961,12 @@ void partition_actor::entity_ended(const entity_failed& failure) {
     return;
   demonitor(x->actor);
   x->actor = nullptr;
+  // A handler that fails just before an operator's restart is still a failure.
+  if (failure.code != UNAVAILABLE)
+    x->ended_by = forced_end::none;
+  const auto is_ordered = x->ended_by == forced_end::restart;
   environment_.failures->note(
-    {environment_.entities->time->now_ms(), index_, x->address, failure.text});
+    {environment_.entities->time->now_ms(), index_, x->address, failure.text, is_ordered});
   if (failure.while_activating) {
     fail_activation(*x, failure);
     return;
@@ -967,7 +981,8 @@ void partition_actor::entity_ended(const entity_failed& failure) {
     blamed.is_hopeless = failure.is_final;
     blamed.error = failure.text;
   }
-  ++x->failures_in_a_row;
+  if (!is_ordered)
+    ++x->failures_in_a_row;
   ++x->restarts;
   environment_.metrics->entity_restarts->inc();
   spdlog::warn("{} failed and will be restarted: {}", x->address, failure.text);
@@ -980,6 +995,10 @@ void partition_actor::entity_ended(const entity_failed& failure) {
 }
 
 void partition_actor::restart_when_possible(slot& x) {
+  x.is_restarting = true;
+  // An operator may restart more entities than may fail.
+  if (x.ended_by == forced_end::restart)
+    return start(x);
   auto delay = restarts_.note_failure(now_ms(), x.failures_in_a_row);
   if (!delay) {
     fail_upward(UNAVAILABLE,
@@ -1102,6 +1121,7 @@ void partition_actor::tick() {
   update_schedules();
   tell_deadlines();
   ++ticks_;
+  interval_.advance(now_ms());
   give_up_waiting();
   report_overdue();
   continue_archiving();

@@ -14,6 +14,7 @@
 #include "actors/runtime/partitions/awaited_flows.hpp"
 #include "actors/runtime/partitions/commit_log.hpp"
 #include "actors/runtime/partitions/inspection.hpp"
+#include "actors/runtime/partitions/load_meter.hpp"
 #include "actors/runtime/partitions/outbox.hpp"
 #include "actors/runtime/partitions/router.hpp"
 #include "actors/runtime/runtime_metrics.hpp"
@@ -117,6 +118,8 @@ private:
     rebuilding
   };
 
+  enum class forced_end : uint8_t { none, restart, fault };
+
   /// An entity that is in memory, or on its way there or back.
   struct slot {
     uint64_t id = 0;
@@ -134,8 +137,16 @@ private:
     /// For people: since it came into memory.
     uint64_t handled = 0;
     uint32_t restarts = 0;
-    /// An operator has ended its actor.
-    bool ended_by_operator = false;
+    load_meter load;
+    /// Its state's size when it was last measured, and the interval in which that was last asked.
+    std::optional<uint64_t> state_bytes;
+    uint64_t measured_in = 0;
+    /// It may have changed since then.
+    bool has_stale_size = true;
+    /// It has not yet reported what it was loaded from after a failure.
+    bool is_restarting = false;
+    /// Whether an operator has ended its actor, and how.
+    forced_end ended_by = forced_end::none;
     /// Its next actor ignores the snapshot's state.
     bool must_rebuild = false;
     /// Its present actor does, and has not finished loading.
@@ -304,7 +315,9 @@ private:
   entity_row row_of(const slot& x) const;
   caf::result<entity_rows> rows(const entity_rows_query& query) const;
   census take_census() const;
-  answer restart_entity_now(const std::string& address);
+  caf::result<load_rows> loads(const load_query& query);
+  void take_measurement(const entity_measured& measured);
+  answer restart_entity_now(const restart_request& request);
   answer passivate_now(const std::string& address);
   uint64_t snapshot_entities();
 
@@ -424,6 +437,7 @@ private:
   size_t waiting_ = 0;
   uint64_t handled_ = 0;
   uint64_t ticks_ = 0;
+  load_interval interval_;
   int64_t started_ms_ = 0;
   /// What the gauges show of this partition.
   std::array<int64_t, 3> shown_{};

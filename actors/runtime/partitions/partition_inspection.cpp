@@ -10,6 +10,14 @@
 
 namespace touchline::actors {
 
+namespace {
+
+/// Entities that one `load_query` makes measure their states. The most recently active come first,
+/// and later queries reach the others.
+constexpr size_t max_measured_at_once = 4'096;
+
+} // namespace
+
 entity_row partition_actor::row_of(const slot& x) const {
   constexpr std::array states{"running", "passivating", "waiting-for-commits", "backing-off",
                               "rebuilding"};
@@ -45,6 +53,38 @@ caf::result<entity_rows> partition_actor::rows(const entity_rows_query& query) c
   return out;
 }
 
+caf::result<load_rows> partition_actor::loads(const load_query& query) {
+  if (!open_)
+    return caf::make_error(caf::sec::runtime_error, "the partition is not open yet");
+  load_rows out;
+  size_t measured = 0;
+  for (auto id = ages_.rbegin(); id != ages_.rend(); ++id) {
+    auto& x = slots_.at(*id);
+    if (!fits_pattern(query.pattern, x.address))
+      continue;
+    const auto rates = x.load.rates(interval_);
+    out.rows.push_back({x.address, rates.messages_per_second, rates.handler_ms_per_second,
+                        static_cast<uint32_t>(x.waiting.size()), x.restarts, x.state_bytes});
+    // Once in an interval, however many people watch.
+    if (x.has_stale_size && x.measured_in != interval_.number() && x.state == slot_state::running
+        && measured++ < max_measured_at_once) {
+      x.has_stale_size = false;
+      x.measured_in = interval_.number();
+      send(x.actor, measure_request{});
+    }
+  }
+  return out;
+}
+
+void partition_actor::take_measurement(const entity_measured& measured) {
+  auto* x = find_slot(measured.slot);
+  if (!x || x->incarnation != measured.incarnation)
+    return;
+  x->state_bytes = measured.state_bytes;
+  if (std::exchange(x->is_restarting, false))
+    environment_.failures->note_restart(x->address, measured.loaded_from);
+}
+
 census partition_actor::take_census() const {
   census out;
   for (auto& [id, x] : slots_)
@@ -58,13 +98,14 @@ partition_actor::slot* partition_actor::find_slot(const std::string& address) {
   return at == slots_by_address_.end() ? nullptr : find_slot(at->second);
 }
 
-answer partition_actor::restart_entity_now(const std::string& address) {
+answer partition_actor::restart_entity_now(const restart_request& request) {
+  const auto& address = request.address;
   auto* x = find_slot(address);
   if (!x || !x->actor)
     return {{}, NOT_FOUND, address + " is not running. It will be activated by its next message.",
             {}, 0,         false};
   // What it has sent before its end comes first.
-  x->ended_by_operator = true;
+  x->ended_by = request.is_fault ? forced_end::fault : forced_end::restart;
   send_exit(x->actor, caf::exit_reason::kill);
   return {{}, OK, {}, {}, x->position, false};
 }

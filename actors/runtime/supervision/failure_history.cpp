@@ -2,6 +2,8 @@
 
 #include "messages/runtime/catalogue.hpp"
 
+#include <algorithm>
+
 namespace touchline::actors {
 
 void failure_history::note(noted_failure x) {
@@ -13,9 +15,19 @@ void failure_history::note(noted_failure x) {
     ++partitions_[x.partition];
   else
     ++entities_[x.partition][std::string{kind_of(x.address)}];
-  if (newest_.size() == max_noted_failures)
-    newest_.pop_front();
+  if (newest_.size() == max_noted_failures) {
+    const auto ordered = std::ranges::find_if(newest_, &noted_failure::is_ordered);
+    newest_.erase(ordered == newest_.end() ? newest_.begin() : ordered);
+  }
   newest_.push_back(std::move(x));
+}
+
+void failure_history::note_restart(const std::string& address, const load_source& from) {
+  const std::lock_guard guard{mutex_};
+  const auto at = std::find_if(newest_.rbegin(), newest_.rend(),
+                               [&address](const auto& x) { return x.address == address; });
+  if (at != newest_.rend())
+    at->restarted_from = from;
 }
 
 std::vector<noted_failure> failure_history::newest() const {

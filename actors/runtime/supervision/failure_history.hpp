@@ -6,10 +6,18 @@
 #include <deque>
 #include <map>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <vector>
 
 namespace touchline::actors {
+
+/// What an entity's state was loaded from.
+struct load_source {
+  /// 0 if no snapshot was used.
+  uint64_t snapshot_position = 0;
+  uint64_t replayed_records = 0;
+};
 
 /// One failure.
 struct noted_failure {
@@ -20,6 +28,10 @@ struct noted_failure {
   std::string address;
   /// Why.
   std::string text;
+  /// An operator ordered the restart. Such entries are dropped before real failures.
+  bool is_ordered = false;
+  /// Set once the entity runs again.
+  std::optional<load_source> restarted_from = {};
 };
 
 /// Failures that a node remembers with their causes.
@@ -32,6 +44,9 @@ inline constexpr size_t max_cause_bytes = 512;
 class failure_history {
 public:
   void note(noted_failure x);
+
+  /// Completes the newest failure of an entity.
+  void note_restart(const std::string& address, const load_source& from);
 
   /// The newest ones, at most `max_noted_failures`, the newest last.
   std::vector<noted_failure> newest() const;

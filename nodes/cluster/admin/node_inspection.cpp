@@ -3,6 +3,7 @@
 #include "actors/runtime/local_messages.hpp"
 #include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/cluster/admin/operator_questions.hpp"
+#include "nodes/cluster/admin/top_ranking.hpp"
 #include "nodes/cluster/health/clock_watch.hpp"
 #include "nodes/cluster/health/node_metrics.hpp"
 #include "nodes/cluster/membership/node_messages.hpp"
@@ -13,6 +14,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <csignal>
 #include <map>
 #include <utility>
 
@@ -24,7 +26,13 @@ Reply no_leader(uint32_t partition) {
                                  "in progress or the partition has lost its quorum.");
 }
 
+Reply no_faults() {
+  return failed(FORBIDDEN, "Faults can be injected only in `demo --cluster`.");
+}
+
 std::string address_of(const AdminRequest& x) {
+  if (x.has_fault())
+    return x.fault().address();
   if (x.has_inspect())
     return x.inspect().address();
   return x.has_order() ? x.order().address() : std::string{};
@@ -49,6 +57,10 @@ void node_inspection::find(const AdminRequest& x, const reply_callback& then) {
   switch (x.question_case()) {
     case AdminRequest::kActors:
       return list(x.actors(), then);
+    case AdminRequest::kTop:
+      return show_top(x.top(), then);
+    case AdminRequest::kFault:
+      return inject_fault(x.fault(), then);
     case AdminRequest::kSupervisors:
       return show_supervisors(then);
     case AdminRequest::kInspect:
@@ -135,6 +147,30 @@ void node_inspection::list(const ActorsQuery& query, const reply_callback& then)
   close();
 }
 
+void node_inspection::show_top(const TopQuery& query, const reply_callback& then) {
+  const auto open = std::make_shared<size_t>(1);
+  const auto loads = std::make_shared<partition_loads>();
+  const auto close = [this, open, loads, query, then] {
+    if (--*open > 0)
+      return;
+    Reply reply;
+    *reply.mutable_admin()->mutable_top()
+      = rank_entities(query, *loads, environment_->partitions, self_id());
+    then(std::move(reply));
+  };
+  for (const auto partition : led()) {
+    ++*open;
+    ask(routes().here(partition), actors::load_query{query.pattern()})
+      .then(
+        [loads, close, partition](actors::load_rows& x) {
+          (*loads)[partition] = std::move(x);
+          close();
+        },
+        [close](const caf::error&) { close(); });
+  }
+  close();
+}
+
 void node_inspection::show_supervisors(const reply_callback& then) {
   auto tree = std::make_shared<NodeSupervisor>();
   tree->set_node(self_id());
@@ -146,6 +182,11 @@ void node_inspection::show_supervisors(const reply_callback& then) {
     out.set_partition(x.partition);
     out.set_address(x.address);
     out.set_text(x.text);
+    if (x.restarted_from) {
+      out.set_has_restarted(true);
+      out.set_snapshot_position(x.restarted_from->snapshot_position);
+      out.set_replayed_records(x.restarted_from->replayed_records);
+    }
   }
   auto open = std::make_shared<size_t>(1);
   auto close = [tree, open, then] {
@@ -306,17 +347,35 @@ void node_inspection::tail(const TailQuery& query, const reply_callback& then) {
   close();
 }
 
-void node_inspection::carry_out(const EntityOrder& order, const reply_callback& then) {
-  auto here = routes().here(routes().index_of(order.address()));
+template <class Order>
+void node_inspection::order_entity(const Order& order, const reply_callback& then) {
+  auto here = routes().here(routes().index_of(order.address));
   auto answered = [then](const answer& x) { then(x.ok() ? Reply{} : failed(x.code, x.text)); };
   auto lost = [then](const caf::error&) {
     then(failed(DEADLINE_EXCEEDED, "The partition did not respond in time. Check whether the "
                                    "operation took effect before you retry."));
   };
+  ask(here, order).then(answered, lost);
+}
+
+void node_inspection::carry_out(const EntityOrder& order, const reply_callback& then) {
   if (order.what() == EntityOrder::RESTART)
-    ask(here, actors::restart_request{order.address()}).then(answered, lost);
+    order_entity(actors::restart_request{order.address()}, then);
   else
-    ask(here, actors::passivate_entity{order.address()}).then(answered, lost);
+    order_entity(actors::passivate_entity{order.address()}, then);
+}
+
+void node_inspection::inject_fault(const FaultOrder& order, const reply_callback& then) {
+  if (!environment_->is_demo)
+    return then(no_faults());
+  if (!order.has_node() && order.address().empty())
+    return then(failed(INVALID_ARGUMENT, "Name an actor or a node."));
+  if (!order.has_node())
+    return order_entity(actors::restart_request{order.address(), true}, then);
+  // The answer must leave first, or the caller would send the order again.
+  constexpr std::chrono::milliseconds answer_time{500};
+  self_->run_delayed(answer_time, [] { std::raise(SIGKILL); });
+  then(Reply{});
 }
 
 void node_inspection::snapshot(const reply_callback& then) {

@@ -28,6 +28,9 @@ inline constexpr int64_t node_patience_ms = 5'000;
 /// The answer for a partition that nobody is known to lead.
 Reply no_leader(uint32_t partition);
 
+/// The answer to a FaultOrder outside the demo.
+Reply no_faults();
+
 /// The address of the entity that a question is about; empty for none.
 std::string address_of(const AdminRequest& x);
 
@@ -51,6 +54,10 @@ private:
   }
 
   void list(const ActorsQuery& query, const reply_callback& then);
+  void show_top(const TopQuery& query, const reply_callback& then);
+  void inject_fault(const FaultOrder& order, const reply_callback& then);
+  template <class Order>
+  void order_entity(const Order& order, const reply_callback& then);
   void show_supervisors(const reply_callback& then);
   void add_partition(NodeSupervisor& out, uint32_t partition, const actors::census* found) const;
   void inspect(const InspectQuery& query, const reply_callback& then);

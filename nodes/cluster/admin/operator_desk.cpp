@@ -7,6 +7,7 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/cluster/admin/operator_questions.hpp"
+#include "nodes/cluster/admin/top_ranking.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/peers/program_view.hpp"
 #include "nodes/configuration/cluster_configuration.hpp"
@@ -41,6 +42,8 @@ bool is_on_loopback(const ClusterMap& map) {
 std::string wrong_with(const AdminRequest& x) {
   if (x.has_actors())
     return check_pattern(x.actors().pattern());
+  if (x.has_top())
+    return check_top(x.top());
   if (x.has_metrics())
     return check_pattern(x.metrics().pattern());
   if (x.has_tail())
@@ -300,6 +303,7 @@ void operator_desk::give_credential(const task_ptr& x,
 void operator_desk::admitted(const task_ptr& x) {
   x->authority.set_node(self_id());
   x->authority.set_cluster(environment_->cluster);
+  x->authority.set_is_demo(environment_->is_demo);
   if (auto refused = check_authority(x->authority, need_of(x->request.body)))
     finish(x, failed(*refused));
   else if (x->request.body.admin().tail().open_only() && x->authority.name().empty()
@@ -352,8 +356,14 @@ void operator_desk::perform(const task_ptr& x) {
     case AdminRequest::kOrder:
       to_leader(x, routes().index_of(address_of(admin)));
       return;
+    case AdminRequest::kFault:
+      if (!environment_->is_demo)
+        return finish(x, no_faults());
+      if (!admin.fault().has_node())
+        return to_leader(x, routes().index_of(address_of(admin)));
+      [[fallthrough]];
     case AdminRequest::kLogLevel: {
-      auto node = admin.log_level().node();
+      auto node = admin.has_fault() ? admin.fault().node() : admin.log_level().node();
       if (node == self_id())
         inspection_->find(admin, [this, x](Reply reply) { finish(x, std::move(reply)); });
       else if (!find_node(x->map, node))

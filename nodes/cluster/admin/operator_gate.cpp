@@ -62,6 +62,7 @@ need need_of(const Request& x) {
           return is_view_for_operators(x.admin().view().name()) ? need::act : need::look;
         case AdminRequest::kGateways:
         case AdminRequest::kActors:
+        case AdminRequest::kTop:
         case AdminRequest::kSupervisors:
         case AdminRequest::kMetrics:
           return need::look;
@@ -72,6 +73,7 @@ need need_of(const Request& x) {
         case AdminRequest::kRebuild:
           return x.admin().rebuild().step() == RebuildOrder::POLL ? need::look : need::act;
         case AdminRequest::kOrder:
+        case AdminRequest::kFault:
         case AdminRequest::kLogLevel:
         case AdminRequest::kConfirmTime:
         case AdminRequest::kSnapshot:
@@ -141,6 +143,9 @@ std::string describe(const Request& x) {
     case AdminRequest::kOrder:
       return (admin.order().what() == EntityOrder::RESTART ? "restart " : "passivate ")
              + admin.order().address();
+    case AdminRequest::kFault:
+      return admin.fault().has_node() ? "kill node " + std::to_string(admin.fault().node())
+                                      : "fail " + admin.fault().address();
     case AdminRequest::kInspect:
       return "inspect " + admin.inspect().address();
     case AdminRequest::kView:

@@ -5,6 +5,7 @@
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/address_pattern.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "nodes/cluster/admin/top_ranking.hpp"
 #include "nodes/cluster/reads/record_digests.hpp"
 #include "nodes/cluster/replicas/log_reach.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"
@@ -378,6 +379,13 @@ Reply merge_replies(const AdminRequest& question, std::vector<Reply>& replies) {
       for (auto& reply : replies)
         pages.push_back(std::move(*reply.mutable_admin()->mutable_actors()));
       *answer.mutable_actors() = merge_pages(question.actors(), pages);
+      break;
+    }
+    case AdminRequest::kTop: {
+      std::vector<TopSample> samples;
+      for (auto& reply : replies)
+        samples.push_back(std::move(*reply.mutable_admin()->mutable_top()));
+      *answer.mutable_top() = merge_samples(question.top(), samples);
       break;
     }
     case AdminRequest::kTail: {
