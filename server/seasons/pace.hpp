@@ -6,6 +6,10 @@
 
 namespace touchline::nodes {
 
+/// The range of the option --pace, in matches per second.
+inline constexpr double slowest_pace = 0.001;
+inline constexpr double fastest_pace = 1e9;
+
 /// A bound on matches per second. Belongs to one thread.
 class pace {
 public:
@@ -19,8 +23,9 @@ public:
   void begin() noexcept;
 
   /// Waits until match `played`, from 0, may be played, or until `stop` says that nobody wants to
-  /// wait any more: it is asked several times a second.
-  void wait(uint32_t played, const std::function<bool()>& stop) const;
+  /// wait any more: it is asked several times a second. At most a second of lost time is made up,
+  /// so that no burst of matches follows an outage.
+  void wait(uint32_t played, const std::function<bool()>& stop);
 
 private:
   double per_second_;
