@@ -1,116 +1,27 @@
-// actors, inspect, at, supervisors, metrics, tail, restart, passivate, log-level, snapshot.
-#include "messages/runtime/gateway_address.hpp"
+// inspect, at, tail, passivate, log-level and snapshot, and the family of commands about actors.
 #include "messages/runtime/record.pb.h"
-#include "nodes/access/operator_report.hpp"
 #include "nodes/cluster/reads/log_follower.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/records/record_json.hpp"
 #include "nodes/reports/state_report.hpp"
 #include "nodes/shell/command_families.hpp"
+#include "nodes/shell/missing_answers.hpp"
 #include "nodes/shell/session.hpp"
 #include "nodes/shell/shell_extension.hpp"
 #include "text/counted.hpp"
 
 #include <algorithm>
-#include <cmath>
 #include <iostream>
 #include <set>
-#include <sstream>
 
 namespace touchline::shell {
+
+command actors_command();
 
 namespace {
 
 using nlohmann::json;
 using result = tl::expected<report, std::string>;
-
-constexpr uint64_t usual_rows = 100;
-/// Of one answer of the cluster.
-constexpr uint64_t page_rows = 1'000;
-constexpr uint64_t max_rows = 1'000'000;
-
-/// What is missing in an answer, for people; empty when nothing is.
-std::string missing_text(const auto& unreached) {
-  std::string out;
-  for (auto node : unreached)
-    out
-      += (out.empty() ? "The output is incomplete because these nodes are not responding: " : ", ")
-         + std::to_string(node);
-  return out.empty() ? out : out + ".\n";
-}
-
-std::string missing_partitions(const auto& partitions) {
-  std::string out;
-  for (auto x : partitions)
-    out
-      += (out.empty() ? "The output is incomplete because these partitions have no leader: " : ", ")
-         + std::to_string(x);
-  return out.empty() ? out : out + ".\n";
-}
-
-std::string idle_text(const cluster::ActorRow& x) {
-  return x.passive() ? "-" : std::to_string(x.idle_ms() / 1'000) + " s";
-}
-
-// -- actors ---------------------------------------------------------------------------------------
-
-std::vector<std::string> row_of(const cluster::ActorRow& x) {
-  return {x.address(),
-          std::to_string(x.node()),
-          is_gateway_address(x.address()) ? "-" : std::to_string(x.partition()),
-          x.state(),
-          std::to_string(x.mailbox()),
-          std::to_string(x.handled()),
-          std::to_string(x.restarts()),
-          is_gateway_address(x.address()) ? "-" : std::to_string(x.position()),
-          idle_text(x)};
-}
-
-result show_actors(session& with, const invocation& how) {
-  cluster::ActorsQuery query;
-  query.set_pattern(how.argument(0));
-  query.set_after(how.value("--after"));
-  query.set_active_only(how.has("--active"));
-  auto limit = std::clamp<uint64_t>(how.number("--limit", usual_rows), 1, max_rows);
-  report out{{{"actors", json::array()}},
-             text_table{{{"Address", false, 12},
-                         {"Node", true},
-                         {"Partition", true},
-                         {"State", false, 7},
-                         {"Mailbox", true},
-                         {"Handled", true},
-                         {"Restarts", true},
-                         {"Position", true},
-                         {"Idle", true}},
-                        {}}};
-  std::set<uint32_t> unreached;
-  std::set<uint32_t> missing;
-  for (bool more = true; more && out.table->rows.size() < limit;) {
-    query.set_limit(static_cast<uint32_t>(std::min(page_rows, limit - out.table->rows.size())));
-    auto page = with.questions().actors(query);
-    if (!page)
-      return tl::unexpected{with.explain(page.error())};
-    for (auto& x : page->value.actor()) {
-      out.data["actors"].push_back(nodes::to_json(x));
-      out.table->rows.push_back(row_of(x));
-    }
-    query.set_after(page->value.next());
-    more = !page->value.at_end();
-    unreached.insert(page->unreached.begin(), page->unreached.end());
-    missing.insert(page->value.missing_partition().begin(), page->value.missing_partition().end());
-    out.data["next"] = more ? json(page->value.next()) : json();
-  }
-  out.data["unreached"] = unreached;
-  out.data["missing_partitions"] = missing;
-  out.after = missing_text(unreached) + missing_partitions(missing);
-  if (!out.data["next"].is_null())
-    out.after += "There are more entities. Use --after " + query.after()
-                 + " for the next page, or a higher --limit.\n";
-  if (out.table->rows.empty())
-    out.after += "No entity matches " + (how.argument(0).empty() ? "*" : how.argument(0))
-                 + ". Use * as a wildcard, as in " + application_shell().example_kind() + "/*.\n";
-  return out;
-}
 
 result show_inspection(session& with, const std::string& address, uint64_t position) {
   return with.explained(reports::state_report(with.access(), with.questions().credential(), address,
@@ -125,73 +36,6 @@ result inspect_at(session& with, const invocation& how) {
   if (how.number(1) == 0)
     return tl::unexpected{std::string{"Records are numbered from 1."}};
   return show_inspection(with, how.argument(0), how.number(1));
-}
-
-// -- supervisors and metrics ----------------------------------------------------------------------
-
-/// The tree below one node, as people read it.
-std::string tree_of(const cluster::NodeSupervisor& node) {
-  std::ostringstream out;
-  out << "node-" << node.node() << ", " << counted(node.failures(), "failure") << '\n';
-  for (auto& x : node.partition()) {
-    out << "  partition " << x.partition() << (x.running() ? "" : ", not running") << ", "
-        << counted(x.restarts(), "restart") << ", "
-        << counted(x.entity_restarts(), "entity restart") << '\n';
-    for (auto& kind : x.kind())
-      out << "    " << kind.active() << ' ' << kind.kind() << ", "
-          << counted(kind.restarts(), "restart") << '\n';
-  }
-  for (auto& x : node.failure())
-    out << "  " << nodes::time_text(x.time_ms()) << ' '
-        << (x.address().empty() ? "partition " + std::to_string(x.partition()) : x.address())
-        << ": " << x.text() << '\n';
-  return out.str();
-}
-
-result show_supervisors(session& with, const invocation&) {
-  auto found = with.questions().supervisors();
-  if (!found)
-    return tl::unexpected{with.explain(found.error())};
-  report out{nodes::supervisors_json(*found)};
-  for (auto& node : found->value.node())
-    out.before += tree_of(node);
-  out.after = missing_text(found->unreached);
-  return out;
-}
-
-/// Whole numbers without a fraction.
-std::string number_text(double value) {
-  constexpr double exact = 9e15;
-  if (std::floor(value) == value && std::abs(value) < exact)
-    return std::to_string(static_cast<int64_t>(value));
-  std::ostringstream out;
-  out << value;
-  return out.str();
-}
-
-result show_metrics(session& with, const invocation& how) {
-  auto found = with.questions().metrics(how.argument(0));
-  if (!found)
-    return tl::unexpected{with.explain(found.error())};
-  report out{
-    {{"metrics", json::array()}, {"unreached", found->unreached}},
-    text_table{{{"Name", false, 16}, {"Labels", false, 8}, {"Node", true}, {"Value", true}}, {}}};
-  for (auto& x : found->value.metric()) {
-    auto labels = json::object();
-    std::string text;
-    for (auto& label : x.label()) {
-      labels[label.name()] = label.value();
-      text += (text.empty() ? "" : ",") + label.name() + '=' + label.value();
-    }
-    out.data["metrics"].push_back(
-      {{"name", x.name()}, {"labels", labels}, {"node", x.node()}, {"value", x.value()}});
-    out.table->rows.push_back({x.name(), text, std::to_string(x.node()), number_text(x.value())});
-  }
-  out.after = missing_text(found->unreached);
-  if (found->value.cut())
-    out.after
-      += "There are too many metrics to show. Add a pattern, such as `metrics touchline*`.\n";
-  return out;
 }
 
 // -- tail -----------------------------------------------------------------------------------------
@@ -224,7 +68,7 @@ public:
                                batch.value.missing_partition().end()};
     if (unreached == unreached_ && missing == missing_)
       return;
-    auto text = missing_text(unreached) + missing_partitions(missing);
+    auto text = missing_nodes_text(unreached) + missing_partitions_text(missing);
     if (text.empty())
       text = "All nodes are responding again. Records committed in the meantime follow.\n";
     with_.show({{{"unreached", unreached}, {"missing_partitions", missing}}, {}, text});
@@ -321,7 +165,7 @@ result snapshot(session& with, const invocation&) {
     = sentence("Writing snapshots of " + counted(x.entities(), "entity", "entities")
                  + " and compacting " + counted(x.logs(), "log") + ".",
                {{"entities", x.entities()}, {"logs", x.logs()}, {"unreached", begun->unreached}});
-  out.after = missing_text(begun->unreached);
+  out.after = missing_nodes_text(begun->unreached);
   return out;
 }
 
@@ -333,18 +177,8 @@ std::vector<command> actor_family() {
   const parameter address{"ADDRESS", word_kind::address};
   const parameter pattern{"PATTERN", word_kind::pattern, false};
   return {
-    {"actors",
-     {pattern},
-     {{"--active", "", word_kind::text, "list only entities that are in memory"},
-      {"--limit", "N", word_kind::number, "maximum number of entities (default: 100)"},
-      {"--after", "ADDRESS", word_kind::address, "start after this address"}},
-     "List entities with their location and activity",
-     "In a pattern, * matches any text and ? matches one byte. Mailbox is the number of queued\n"
-     "messages, Handled the number since the entity was loaded, and Position its latest record.\n"
-     "A passive entity is not in memory.",
-     "actors " + kind + "/*",
-     nullptr,
-     show_actors},
+    top_command(),
+    actors_command(),
     {"inspect",
      {address},
      {},
@@ -361,22 +195,8 @@ std::vector<command> actor_family() {
      "at " + example + " 12",
      nullptr,
      inspect_at},
-    {"supervisors",
-     {},
-     {},
-     "Show the supervision tree, restarts and recent failures",
-     "",
-     "supervisors",
-     nullptr,
-     show_supervisors},
-    {"metrics",
-     {{"PATTERN", word_kind::text, false}},
-     {},
-     "Show the metrics of every node",
-     "",
-     "metrics touchline*",
-     nullptr,
-     show_metrics},
+    supervisors_command(),
+    metrics_command(),
     {"tail",
      {pattern},
      {{"--count", "N", word_kind::number, "stop after this many records"}},

@@ -34,10 +34,13 @@ std::optional<size_t> window_width(int descriptor) {
   return known ? size.ws_col : usual_width;
 }
 
+bool has_cursor_control(int descriptor) {
+  const auto terminal = variable("TERM");
+  return ::isatty(descriptor) == 1 && !terminal.empty() && terminal != "dumb";
+}
+
 bool has_colours(int descriptor) {
-  auto terminal = variable("TERM");
-  return ::isatty(descriptor) == 1 && variable("NO_COLOR").empty() && !terminal.empty()
-         && terminal != "dumb";
+  return has_cursor_control(descriptor) && variable("NO_COLOR").empty();
 }
 
 interruption::interruption() {

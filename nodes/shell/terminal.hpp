@@ -12,6 +12,9 @@ inline constexpr size_t usual_width = 80;
 /// The columns of the terminal of a descriptor; nothing when it is none.
 std::optional<size_t> window_width(int descriptor);
 
+/// Whether a descriptor is a terminal that understands escape sequences.
+bool has_cursor_control(int descriptor);
+
 /// Whether text to a descriptor may have colours: it is a terminal that knows them, and NO_COLOR
 /// (no-color.org) is not set.
 bool has_colours(int descriptor);
