@@ -25,8 +25,8 @@ struct common_options {
 
 /// The error when the file of a cluster names no node that can be reached from here.
 inline constexpr const char* no_local_node
-  = "No node of this cluster has run on this machine yet. Start one, or use --connect HOST:PORT to "
-    "reach a node on another machine.";
+  = "No node of this cluster has run on this machine yet. Start one, name another cluster with "
+    "--config FILE, or use --connect HOST:PORT to reach a node on another machine.";
 
 /// The token in a file, or, without one, in the environment variable TOUCHLINE_TOKEN; empty when
 /// there is none.

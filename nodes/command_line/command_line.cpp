@@ -2,6 +2,7 @@
 
 #include "nodes/access/connect_access.hpp"
 #include "nodes/access/local_cluster.hpp"
+#include "nodes/command_line/chosen_cluster.hpp"
 #include "nodes/command_line/setup/installed_file.hpp"
 #include "nodes/security/readable_file.hpp"
 
@@ -70,11 +71,15 @@ std::string why_not_local(const configuration& config) {
 }
 
 /// The configuration to read; empty for none.
-std::filesystem::path configuration_for(const arguments& args, cluster_file use) {
+tl::expected<std::filesystem::path, std::string> configuration_for(const arguments& args,
+                                                                   cluster_file use) {
+  if (use != cluster_file::settings_only)
+    if (auto launched = choose_launched_cluster(args); !launched || !launched->empty())
+      return launched;
   if (use == cluster_file::connect_by_default && args.config_file.empty() && args.connect.empty()
       && args.data_directory.empty() && !find_door({}))
     return fallback_configuration();
-  return args.config_file;
+  return std::filesystem::path{args.config_file};
 }
 
 } // namespace
@@ -124,9 +129,13 @@ void add_token(CLI::App& command, arguments& args) {
 
 std::optional<common_options> resolve(const arguments& args, cluster_file use) {
   common_options result;
-  if (const auto file = configuration_for(args, use);
-      !file.empty() || is_configured_by_environment()) {
-    auto config = read_configuration(file);
+  const auto file = configuration_for(args, use);
+  if (!file) {
+    fail(file.error());
+    return std::nullopt;
+  }
+  if (!file->empty() || is_configured_by_environment()) {
+    auto config = read_configuration(*file);
     if (!config) {
       fail(config.error());
       return std::nullopt;
@@ -162,9 +171,9 @@ std::optional<common_options> resolve(const arguments& args, cluster_file use) {
   }
   if (result.connect && !result.connect->tls.empty()) {
     const auto& tls = result.connect->tls;
-    for (const auto& file : {tls.ca, tls.certificate, tls.key})
-      if (auto why = why_unreadable(file)) {
-        fail(*why + (is_access_denied(file) ? ", or run the command with sudo." : "."));
+    for (const auto& pem : {tls.ca, tls.certificate, tls.key})
+      if (auto why = why_unreadable(pem)) {
+        fail(*why + (is_access_denied(pem) ? ", or run the command with sudo." : "."));
         return std::nullopt;
       }
   }

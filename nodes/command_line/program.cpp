@@ -38,6 +38,8 @@ std::string general_notes() {
            "certificate and identity.key. The commands nodes, partitions, shell, compact and "
            "upgrade use "
            "the service's configuration file by default.\n"
+           "Without --config, --connect or --data-dir, a command uses the running cluster that you "
+           "started from the current folder, and says so on standard error.\n"
            "A command will not create data in the default data directory if that directory holds a "
            "cluster's nodes, or if --config names a cluster that has never run on this machine. "
            "Use --data-dir to choose a directory explicitly.\n"

@@ -109,7 +109,7 @@ int print_outlook(const outlook_request& request, const league_arguments& args) 
   const auto is_league = request.what.size() == 2
                          && !std::filesystem::exists(request.what.front(), failed)
                          && !std::filesystem::exists(request.what.back(), failed);
-  auto options = resolve(args);
+  auto options = resolve(args, is_league ? cluster_file::connect : cluster_file::settings_only);
   if (!options)
     return 1;
   auto material = is_league ? read_league(*options, request.what[0], request.what[1])

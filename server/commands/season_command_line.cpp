@@ -1,9 +1,12 @@
 // run and season.
+#include "nodes/command_line/chosen_cluster.hpp"
 #include "nodes/command_line/setup/installed_file.hpp"
+#include "nodes/configuration/settings_file.hpp"
 #include "nodes/front/front_configuration.hpp"
 #include "server/commands/league_command_line.hpp"
 #include "server/commands/reading_options.hpp"
 #include "server/commands/terminal_page.hpp"
+#include "server/seasons/pace.hpp"
 
 namespace touchline::nodes {
 
@@ -17,7 +20,7 @@ void add_pace(CLI::App& command, league_arguments& args) {
   command
     .add_option("--pace", args.pace,
                 "Maximum number of matches to play per second (default: no limit)")
-    ->check(CLI::Range(0.001, 1e9));
+    ->check(CLI::Range(slowest_pace, fastest_pace));
 }
 
 /// The configuration of the current folder; without one that which was installed with the program,
@@ -143,7 +146,18 @@ void add_undo_import(CLI::App& season, league_arguments& args, chosen_command& c
   });
 }
 
-/// The file of the pyramid is the node's configuration as well, unless there is another one.
+/// The pyramid's file is also the configuration, unless it describes no cluster and one was started
+/// from this folder.
+tl::expected<std::filesystem::path, std::string> configuration_for_pyramid(
+  const league_arguments& args) {
+  const std::filesystem::path own{args.pyramid_file};
+  if (const auto file = settings_file::read_without_environment(own);
+      file && file->settings().contains("cluster"))
+    return own;
+  return choose_launched_cluster(args).map(
+    [&own](const std::filesystem::path& launched) { return launched.empty() ? own : launched; });
+}
+
 int play_simulation(league_arguments& args) {
   std::optional<pyramid_configuration> pyramid;
   if (!args.pyramid_file.empty()) {
@@ -154,8 +168,12 @@ int play_simulation(league_arguments& args) {
     if (args.with_cup)
       if (const auto added = add_default_cup(*pyramid); !added)
         return fail(added.error());
-    if (args.config_file.empty())
-      args.config_file = args.pyramid_file;
+    if (args.config_file.empty()) {
+      const auto file = configuration_for_pyramid(args);
+      if (!file)
+        return fail(file.error());
+      args.config_file = file->string();
+    }
   }
   auto options = resolve(args);
   if (!options)

@@ -9,6 +9,7 @@
 #include "nodes/command_line/serving/service_notice.hpp"
 #include "nodes/command_line/setup/config_check.hpp"
 #include "nodes/command_line/setup/installed_file.hpp"
+#include "nodes/configuration/launched_cluster.hpp"
 #include "nodes/configuration/program_extension.hpp"
 #include "nodes/security/certificates.hpp"
 #include "text/program_name.hpp"
@@ -19,6 +20,7 @@
 #include <cstdlib>
 #include <iostream>
 #include <memory>
+#include <optional>
 
 #include <unistd.h>
 
@@ -69,6 +71,11 @@ tl::expected<described_cluster, std::string> read_for(const cluster_arguments& a
   return described;
 }
 
+/// Empty if the environment holds all the settings.
+std::filesystem::path named_config_file(const cluster_arguments& args) {
+  return args.config_file.empty() ? file_in_environment() : std::filesystem::path{args.config_file};
+}
+
 void add_only(CLI::App& command, const shared_arguments& args, const char* description) {
   command.add_option("--only", args->only, description)
     ->take_all()
@@ -97,8 +104,7 @@ int start_node(const cluster_arguments& args) {
     fail(wrong);
     return exit_refused;
   }
-  const auto file = args.config_file.empty() ? file_in_environment().string() : args.config_file;
-  return run_node(options_for_node(std::move(*described), file, args.join));
+  return run_node(options_for_node(std::move(*described), named_config_file(args), args.join));
 }
 
 /// HOST:PORT, as far as a look at the text can tell.
@@ -159,6 +165,9 @@ int launch_cluster(const cluster_arguments& args) {
   options.drain_ms = cluster.drain_timeout_ms;
   options.colours = ::isatty(STDOUT_FILENO) == 1
                     && !std::getenv("NO_COLOR"); // NOLINT(concurrency-mt-unsafe): one thread
+  std::optional<launched_cluster_record> record;
+  if (const auto file = named_config_file(args); !file.empty())
+    record.emplace(file);
   return launch(options);
 }
 
@@ -166,7 +175,8 @@ void add_cluster(CLI::App& app, std::function<int()>& chosen) {
   auto args = std::make_shared<cluster_arguments>();
   auto* cluster = app.add_subcommand("cluster", "Run all nodes of a cluster on this machine");
   cluster->footer(
-    "Runs each node as a separate process and restarts any that fail. Ctrl-C stops them all.");
+    "Runs each node as a separate process and restarts any that fail. Ctrl-C stops them all. "
+    "While it runs, your commands in this folder use the cluster without --config.");
   add_config(*cluster, args);
   add_only(*cluster, args, "Run only the node with this ID (repeatable)");
   add_accept_loss(*cluster, args);

@@ -1,5 +1,6 @@
 #include "nodes/command_line/commands/health_command.hpp"
 
+#include "nodes/command_line/chosen_cluster.hpp"
 #include "nodes/command_line/setup/installed_file.hpp"
 #include "nodes/command_line/standard_output.hpp"
 #include "nodes/front/front_configuration.hpp"
@@ -19,6 +20,12 @@ struct health_arguments {
 };
 
 tl::expected<front::front_configuration, std::string> read_own_gateway(std::string path) {
+  if (path.empty()) {
+    const auto launched = choose_launched_cluster({});
+    if (!launched)
+      return tl::unexpected{launched.error()};
+    path = launched->string();
+  }
   if (path.empty())
     path = fallback_configuration().string();
   if (path.empty() && !is_configured_by_environment())

@@ -1,5 +1,6 @@
 // shell.
 #include "nodes/access/connect_access.hpp"
+#include "nodes/command_line/chosen_cluster.hpp"
 #include "nodes/command_line/command_line.hpp"
 #include "nodes/shell/shell.hpp"
 #include "text/program_name.hpp"
@@ -35,8 +36,8 @@ void add_shell_command(CLI::App& app, arguments& args, chosen_command& chosen) {
       if (!options.connect)
         options.connect = find_door(options.config);
       if (!options.connect)
-        return fail("The shell needs a running server. Use --connect HOST:PORT for a cluster, or "
-                    "--data-dir with the directory that `"
+        return fail(no_cluster_found()
+                    + " For a single server, use --data-dir with the directory that `"
                     + program_name() + " front` is serving.");
       if (request->user.empty()) {
         auto token = find_token(args.token_file);

@@ -1,6 +1,7 @@
 #include "nodes/command_line/commands/upgrade_command.hpp"
 
 #include "nodes/access/local_cluster.hpp"
+#include "nodes/command_line/chosen_cluster.hpp"
 #include "nodes/command_line/commands/membership_commands.hpp"
 #include "nodes/command_line/commands/upgrade_rehearsal.hpp"
 #include "nodes/command_line/setup/config_check.hpp"
@@ -24,8 +25,12 @@ void choose_directory(common_options& options) {
 
 int check_upgrade(arguments args, const rehearsal_options& how) {
   if (args.config_file.empty() && args.data_directory.empty() && args.connect.empty()
-      && how.backups.empty())
-    args.config_file = fallback_configuration().string();
+      && how.backups.empty()) {
+    const auto launched = choose_launched_cluster(args);
+    if (!launched)
+      return fail(launched.error());
+    args.config_file = (launched->empty() ? fallback_configuration() : *launched).string();
+  }
   auto is_fine = true;
   if (!args.config_file.empty() || is_configured_by_environment()) {
     auto config = read_configuration(fs::path{args.config_file});

@@ -134,7 +134,10 @@ BOOST_AUTO_TEST_CASE(three_killed_nodes_of_2c41290_have_their_data_go_on_and_are
     BOOST_TEST_MESSAGE("on this machine's network: " << *why);
   const unpacked three{"2c41290-three.tar.xz"};
   const work_folder output;
-  process cluster{output, {program, "cluster", "--config", three / "cluster.conf"}};
+  // Other tests in this working directory would find a cluster that was started from it.
+  process cluster{
+    output,
+    {"/usr/bin/env", "-C", output.path(), program, "cluster", "--config", three / "cluster.conf"}};
   const words nodes{"--connect", "127.0.0.1:23401,127.0.0.1:23402,127.0.0.1:23403"};
   const words teams{"send", "team.list", "league=sunday.2"};
   BOOST_TEST_REQUIRE(eventually([&] { return ask(teams, nodes).status == 0; }),

@@ -7,5 +7,8 @@ touchline_tests(program_tests
   TIMEOUT 600)
 set_tests_properties(event_export_test PROPERTIES LABELS cluster)
 
+touchline_tests(launched_cluster_tests TESTS launched_cluster_test APART launched_cluster_owner_test LINKS touchline_configuration)
+touchline_node_test(found_cluster_test found_cluster_test.mjs LABELS cluster)
+
 touchline_test(other_program_test SOURCES other_application_test.cpp LINKS nlohmann_json::nlohmann_json)
 add_dependencies(other_program_test bank)

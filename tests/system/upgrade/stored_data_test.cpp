@@ -304,7 +304,10 @@ BOOST_AUTO_TEST_CASE(what_three_killed_nodes_of_29d063c_stored_in_format_5_is_th
     BOOST_TEST_MESSAGE("on this machine's network: " << *why);
   stored_folder stored{"29d063c-three.tar.xz"};
   work_folder output;
-  process cluster{output, {program, "cluster", "--config", stored.folder / "cluster.conf"}};
+  // Other tests in this working directory would find a cluster that was started from it.
+  process cluster{output,
+                  {"/usr/bin/env", "-C", output.path(), program, "cluster", "--config",
+                   stored.folder / "cluster.conf"}};
   opened store{{"--connect", "127.0.0.1:23401,127.0.0.1:23402,127.0.0.1:23403"}};
   const words list{"send", "team.list", "league=sunday.1"};
   BOOST_TEST_REQUIRE(eventually([&] { return store(list).status == 0; }), cluster.error_so_far());
