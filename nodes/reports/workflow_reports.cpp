@@ -25,59 +25,72 @@ std::string step_text(const nodes::StepProgress& x) {
          + (x.to().empty() ? "" : " to " + x.to());
 }
 
-void add_workflow(const nodes::OpenWorkflow& x, report& out) {
-  auto waits = json::array();
+std::string waits_text(const nodes::OpenWorkflow& x) {
   std::string text;
-  for (const auto& step : x.waits_for()) {
-    waits.push_back(step_json(step));
+  for (const auto& step : x.waits_for())
     text.append(text.empty() ? "" : ", ").append(step_text(step));
-  }
-  if (const auto others = x.waiting() - waits.size(); others > 0)
+  if (const auto others = x.waiting() - static_cast<uint32_t>(x.waits_for_size()); others > 0)
     text += text.empty() ? counted(others, "call") : " and " + std::to_string(others) + " more";
-  out.table->rows.push_back({x.address(), x.stage(), nodes::time_text(x.began_ms()),
-                             std::to_string(x.steps()), text, single_line(x.problem())});
-  out.data["workflows"].push_back({{"address", x.address()},
-                                   {"stage", x.stage()},
-                                   {"began_ms", x.began_ms()},
-                                   {"steps", x.steps()},
-                                   {"waiting", x.waiting()},
-                                   {"waits_for", std::move(waits)},
-                                   {"problem", x.problem()}});
+  return text;
+}
+
+json workflow_json(const nodes::OpenWorkflow& x) {
+  auto waits = json::array();
+  for (const auto& step : x.waits_for())
+    waits.push_back(step_json(step));
+  return {{"address", x.address()}, {"stage", x.stage()},     {"began_ms", x.began_ms()},
+          {"steps", x.steps()},     {"waiting", x.waiting()}, {"waits_for", std::move(waits)},
+          {"problem", x.problem()}};
 }
 
 } // namespace
 
+text_table workflows_table(const std::vector<nodes::OpenWorkflow>& rows) {
+  text_table out{{{"Workflow"},
+                  {"Stage"},
+                  {"Started (UTC)", false, 10},
+                  {"Steps", true},
+                  {"Waiting for", false, 16},
+                  {"Problem", false, 10}},
+                 {}};
+  for (const auto& x : rows)
+    out.rows.push_back({x.address(), x.stage(), nodes::time_text(x.began_ms()),
+                        std::to_string(x.steps()), waits_text(x), single_line(x.problem())});
+  return out;
+}
+
+std::string workflows_warning(const found_workflows& found) {
+  std::string out;
+  if (found.is_incomplete)
+    out += "Workflows that are damaged or blocked are missing. `views` names them.\n";
+  if (!found.effects_error.empty())
+    out += "Failing effects may be missing. " + found.effects_error + '\n';
+  return out;
+}
+
 report_result workflows_report(view_reader& views, const std::string& prefix,
-                               const std::string& after, uint32_t limit) {
-  report out{{{"workflows", json::array()}, {"total", 0}, {"next", nullptr}, {"incomplete", false}},
-             text_table{{{"Workflow"},
-                         {"Stage"},
-                         {"Started (UTC)", false, 10},
-                         {"Steps", true},
-                         {"Waiting for", false, 16},
-                         {"Problem", false, 10}},
-                        {}}};
+                               const std::string& after, uint32_t limit, const call_source& calls,
+                               const workflow_filter& filter) {
+  const auto found = find_workflows(views, prefix, after, limit, calls, filter);
+  if (!found)
+    return tl::unexpected{found.error()};
+  report out{{{"workflows", json::array()},
+              {"total", found->total},
+              {"next", found->next.empty() ? json() : json(found->next)},
+              {"incomplete", found->is_incomplete}},
+             workflows_table(found->rows)};
   if (!nodes::find_view(nodes::open_workflows.name)) {
     out.after = "This application has no workflows.\n";
     return out;
   }
-  const auto page
-    = views.page(nodes::open_workflows, {.starts_with = prefix, .after = after, .limit = limit});
-  if (!page)
-    return tl::unexpected{page.error()};
-  const auto total = views.count(nodes::open_workflows, {.starts_with = prefix});
-  if (!total)
-    return tl::unexpected{total.error()};
-  for (const auto& x : page->rows)
-    add_workflow(x, out);
-  out.data["total"] = *total;
-  if (!page->next.empty())
-    out.data["next"] = page->next;
-  out.after = counted(*total, "open workflow") + ".\n" + next_page_text("workflows", page->next);
-  if (views.is_incomplete()) {
-    out.data["incomplete"] = true;
-    out.after += "Workflows that are damaged or blocked are missing. `views` names them.\n";
-  }
+  for (const auto& x : found->rows)
+    out.data["workflows"].push_back(workflow_json(x));
+  if (!found->effects_error.empty())
+    out.data["effects_error"] = found->effects_error;
+  out.after
+    = (filter.is_empty() ? counted(found->total, "open workflow")
+                         : counted(found->total, "open workflow matches", "open workflows match"))
+      + ".\n" + next_page_text("workflows", found->next) + workflows_warning(*found);
   return out;
 }
 

@@ -1,22 +1,21 @@
-// The commands about effects and workflows.
-#include "actors/runtime/entities/entity.hpp"
+// The commands about effects.
 #include "messages/runtime/effects.hpp"
 #include "messages/runtime/payload.hpp"
 #include "messages/runtime/text.hpp"
-#include "messages/runtime/workflows.hpp"
-#include "nodes/access/gateway_views.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/records/message_json.hpp"
-#include "nodes/reports/workflow_reports.hpp"
-#include "nodes/security/password.hpp"
+#include "nodes/shell/audited_message.hpp"
+#include "nodes/shell/batch.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
+#include "nodes/shell/workflow_commands.hpp"
 #include "text/counted.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace touchline::shell {
 
@@ -24,20 +23,8 @@ namespace {
 
 using effects_outcome = tl::expected<report, std::string>;
 
-/// Sends a command and notes it in the audit log. Returns the reply's bytes.
-template <class Message>
-tl::expected<std::string, std::string> send_audited(session& with, std::string what,
-                                                    const invocation& how, Message message) {
-  constexpr size_t id_bytes = 16;
-  if (!how.argument(0).empty())
-    what += ' ' + how.argument(0);
-  const auto reply = with.send_audited(what, nodes::random_hex(id_bytes),
-                                       std::make_shared<const Message>(std::move(message)),
-                                       *catalogue_data::find(number_of<Message>));
-  if (!reply.ok())
-    return tl::unexpected{with.explain(refusal{reply.code, reply.text})};
-  return reply.body;
-}
+/// Half of the questions about effects that a node takes at once.
+constexpr size_t max_parallel_retries = 8;
 
 // -- the list -------------------------------------------------------------------------------------
 
@@ -142,7 +129,79 @@ effects_outcome resume_effects(session& with, const invocation& how) {
     .map([&how](const std::string&) { return sentence("Resumed " + chosen_effects(how) + '.'); });
 }
 
+std::string paused_effects_text(const EffectsReport& all) {
+  std::string out;
+  for (const auto& x : all.effects())
+    if (x.paused() && x.pending() > 0)
+      out += x.effect() + " is paused, so its calls wait for `effects resume`.\n";
+  return out;
+}
+
+/// The waiting and held calls whose id or effect fits. It stops once there are too many.
+tl::expected<EffectsReport, std::string> find_waiting_calls(session& with,
+                                                            const target_pattern& target) {
+  constexpr uint32_t calls_per_page = 1'000;
+  EffectsList page;
+  page.set_limit(calls_per_page);
+  EffectsReport out;
+  for (auto has_more = true;
+       has_more && std::cmp_less_equal(out.calls_size(), max_batch_targets);) {
+    const auto found = with.read<EffectsReport>(page);
+    if (!found)
+      return tl::unexpected{found.error()};
+    for (const auto& x : found->calls())
+      if ((x.state() == "waiting" || x.state() == "held")
+          && (target.text.empty() || target.fits(x.id()) || target.fits(x.effect())))
+        *out.add_calls() = x;
+    *out.mutable_effects() = found->effects();
+    if (!found->missing_partitions().empty())
+      *out.mutable_missing_partitions() = found->missing_partitions();
+    page.set_after(found->next());
+    has_more = !found->next().empty();
+  }
+  return out;
+}
+
+/// A node reports no error if the call's partition did not answer.
+answer checked_retry(answer reply) {
+  if (EffectsReport all; reply.ok() && all.ParseFromString(reply.body) && all.retried() == 0) {
+    reply.code = UNAVAILABLE;
+    reply.text = "The call's partition may not be ready.";
+  }
+  return reply;
+}
+
+effects_outcome retry_many_calls(session& with, const invocation& how,
+                                 const target_pattern& target) {
+  const auto found = find_waiting_calls(with, target);
+  if (!found)
+    return tl::unexpected{found.error()};
+  const auto act = [&](batch_run& run) {
+    run.in_parallel(max_parallel_retries, [&](size_t i, actors::answer_callback done) {
+      EffectsRetry order;
+      order.set_effect(found->calls(static_cast<int>(i)).effect());
+      order.set_id(run.name(i));
+      post_command(with, std::move(order),
+                   [done = std::move(done)](const answer& x) { done(checked_retry(x)); });
+    });
+  };
+  return run_batch(with, how, {pending_calls(*found), missing_calls_text(*found)},
+                   {.command = "effects retry",
+                    .verb = "Retry",
+                    .past = "Retrying",
+                    .noun = "waiting call",
+                    .plural = "waiting calls",
+                    .act = act,
+                    .skips_missing = true,
+                    .advice = paused_effects_text(*found)});
+}
+
 effects_outcome retry_effects(session& with, const invocation& how) {
+  const auto target = read_target(with, how.argument(0), '#');
+  if (!target)
+    return tl::unexpected{target.error()};
+  if (wants_batch(how, *target))
+    return retry_many_calls(with, how, *target);
   EffectsRetry order;
   if (const auto& chosen = how.argument(0); chosen.find('/') == std::string::npos)
     order.set_effect(chosen);
@@ -154,10 +213,7 @@ effects_outcome retry_effects(session& with, const invocation& how) {
       all.ParseFromString(bytes);
       auto out = sentence("Retrying " + counted(all.retried(), "call") + '.',
                           {{"retried", all.retried()}});
-      out.after = missing_calls_text(all);
-      for (const auto& x : all.effects())
-        if (x.paused() && x.pending() > 0)
-          out.after += x.effect() + " is paused, so its calls wait for `effects resume`.\n";
+      out.after = missing_calls_text(all) + paused_effects_text(all);
       return out;
     });
 }
@@ -184,36 +240,6 @@ effects_outcome fail_call(session& with, const invocation& how) {
   return send_audited(with, "effects fail", how, std::move(order)).map([&id](const std::string&) {
     return sentence("Ended the call " + id + " with a refusal.");
   });
-}
-
-// -- workflows ------------------------------------------------------------------------------------
-
-effects_outcome list_workflows(session& with, const invocation& how) {
-  const auto limit
-    = std::clamp<uint64_t>(how.number("--limit", reports::default_rows), 1, max_page_rows);
-  const auto views = nodes::read_views_through(with.access(), with.questions().credential());
-  return with.explained(reports::workflows_report(*views, how.argument(0), how.value("--after"),
-                                                  static_cast<uint32_t>(limit)));
-}
-
-std::string ask_to_cancel_workflow(const invocation& how) {
-  return "Cancel the workflow " + how.argument(0) + " and run its compensations?";
-}
-
-effects_outcome cancel_workflow(session& with, const invocation& how) {
-  const auto& address = how.argument(0);
-  const auto* kind = actors::installed_kinds().find(kind_of(address));
-  if (!kind || !kind->workflow || kind->name.size() + 1 >= address.size())
-    return tl::unexpected{'"' + excerpt(address)
-                          + "\" is not the address of a workflow. Write it as KIND/KEY; "
-                            "`workflows` lists the open ones."};
-  return send_audited(with, "cancel", how, addressed_to<WorkflowCancel>(address))
-    .map([&address](const std::string&) {
-      return sentence(
-        fmt::format("Asked {0} to cancel. Its open calls finish first: `effects` lists those that "
-                    "are retried, and `inspect {0}` shows its progress.",
-                    address));
-    });
 }
 
 } // namespace
@@ -248,10 +274,13 @@ std::vector<command> effect_family() {
      nullptr,
      resume_effects},
     {"effects retry",
-     {{"EFFECT|CALL", word_kind::text, false}},
-     {},
+     {{"EFFECT|CALL|PATTERN", word_kind::text, false}},
+     with_batch_options(),
      "Retry pending calls without waiting for their delay",
-     "Without an argument, it retries all calls. It also releases held calls.",
+     "Without an argument, it retries all calls. It also releases held calls. A pattern, such as\n"
+     "KIND/*, matches calls by their ID or effect. The command then shows the matches and asks "
+     "for\n"
+     "confirmation. In a script, add --yes.",
      "effects retry",
      nullptr,
      retry_effects},
@@ -263,24 +292,8 @@ std::vector<command> effect_family() {
      "effects fail KIND/KEY#2",
      ask_to_fail_call,
      fail_call},
-    {"workflows",
-     {{"PREFIX", word_kind::address, false}},
-     {{"--after", "NEXT", word_kind::text, "continue from where the previous page ended"},
-      {"--limit", "N", word_kind::number, "maximum number of workflows, up to 1000"}},
-     "List open workflows and what they are waiting for",
-     "PREFIX is the start of an address, such as KIND/. `inspect ADDRESS` shows all steps of one\n"
-     "workflow.",
-     "workflows --limit 20",
-     nullptr,
-     list_workflows},
-    {"cancel",
-     {{"ADDRESS", word_kind::address}},
-     {},
-     "Cancel a workflow",
-     "The workflow runs its compensations, unless it has passed its point of no return.",
-     "cancel KIND/KEY",
-     ask_to_cancel_workflow,
-     cancel_workflow},
+    workflows_command(),
+    cancel_command(),
   };
 }
 

@@ -1,6 +1,7 @@
 // rebuild.
 #include "actors/runtime/entities/entity.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "nodes/shell/batch.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
 #include "nodes/shell/shell_extension.hpp"
@@ -18,8 +19,8 @@ namespace {
 using rebuilt_partitions = std::map<uint32_t, cluster::PartitionRebuild>;
 
 /// Starts the order on every partition, again after a change of leader, and waits for its end.
-tl::expected<rebuilt_partitions, std::string> wait_for_rebuild(session& with,
-                                                               cluster::RebuildOrder order) {
+tl::expected<rebuilt_partitions, refusal> wait_for_rebuild(session& with,
+                                                           cluster::RebuildOrder order) {
   using clock = std::chrono::steady_clock;
   constexpr std::chrono::milliseconds poll_interval{100};
   constexpr std::chrono::seconds leader_timeout{15};
@@ -29,7 +30,7 @@ tl::expected<rebuilt_partitions, std::string> wait_for_rebuild(session& with,
   for (auto give_up = clock::now() + leader_timeout;;) {
     const auto status = with.questions().rebuild(order);
     if (!status)
-      return tl::unexpected{with.explain(status.error())};
+      return tl::unexpected{status.error()};
     size_t running = 0;
     for (const auto& x : status->value.partition())
       if (x.is_done())
@@ -42,31 +43,42 @@ tl::expected<rebuilt_partitions, std::string> wait_for_rebuild(session& with,
     if (is_everywhere)
       give_up = clock::now() + leader_timeout;
     if (clock::now() > give_up)
-      return tl::unexpected{std::string{
-        "Some partitions have not started the rebuild. Check that `partitions` shows a leader for "
-        "each, and that all nodes run this version, then try again."}};
+      return refuse(UNAVAILABLE,
+                    "Some partitions have not started the rebuild. Check that all nodes run this "
+                    "version, then try again.");
     // Each start is written to the audit log.
     if (!with.pause(is_everywhere ? poll_interval : 10 * poll_interval))
-      return tl::unexpected{std::string{"Stopped waiting. The rebuild goes on in the background."}};
+      return refuse(UNAVAILABLE, "Stopped waiting. The rebuild goes on in the background.");
     order.set_step(is_everywhere ? cluster::RebuildOrder::POLL : cluster::RebuildOrder::START);
   }
 }
 
-tl::expected<report, std::string> rebuild_states(session& with, const invocation& how) {
-  const auto& target = how.argument(0);
-  if (!actors::installed_kinds().find(kind_of(target)))
-    return tl::unexpected{"There is no entity type called \"" + std::string{kind_of(target)}
-                          + "\". Give an address or a kind, as `actors` lists them."};
+/// `target` is a kind, or addresses with a line break between them.
+tl::expected<rebuilt_partitions, refusal> rebuild_and_wait(session& with,
+                                                           const std::string& target) {
   std::random_device chance;
   cluster::RebuildOrder order;
   order.set_id(uint64_t{chance()} << 32U | chance() | 1U);
   order.set_target(target);
-  const auto done = wait_for_rebuild(with, order);
+  auto done = wait_for_rebuild(with, order);
   if (!done)
-    return tl::unexpected{done.error()};
+    return done;
   order.set_step(cluster::RebuildOrder::FINISH);
   if (const auto finished = with.questions().rebuild(order); !finished)
-    return tl::unexpected{with.explain(finished.error())};
+    return tl::unexpected{finished.error()};
+  return done;
+}
+
+tl::expected<report, std::string> rebuild_address_or_kind(session& with,
+                                                          const std::string& target) {
+  if (!actors::installed_kinds().find(kind_of(target)))
+    return tl::unexpected{"There is no entity type called \"" + std::string{kind_of(target)}
+                          + "\". Give an address or a kind, as `actors` lists them."};
+  const auto done = rebuild_and_wait(with, target);
+  if (!done)
+    return tl::unexpected{with.stopped()
+                            ? std::string{"Stopped waiting. The rebuild goes on in the background."}
+                            : with.explain(done.error())};
   uint64_t rebuilt = 0;
   uint64_t failed = 0;
   std::string error;
@@ -86,16 +98,85 @@ tl::expected<report, std::string> rebuild_states(session& with, const invocation
   return out;
 }
 
+// -- patterns -------------------------------------------------------------------------------------
+
+/// The numbers of a batch's targets, by partition.
+using rebuild_groups = std::map<uint32_t, std::vector<size_t>>;
+
+std::string listed_addresses(const batch_run& run, const rebuild_groups& groups) {
+  std::string out;
+  for (const auto& [partition, targets] : groups)
+    for (const auto i : targets)
+      out.append(out.empty() ? "" : "\n").append(run.name(i));
+  return out;
+}
+
+refusal rebuild_single_target(session& with, const std::string& address, uint32_t partition) {
+  const auto done = rebuild_and_wait(with, address);
+  if (!done)
+    return done.error();
+  const auto& status = done->at(partition);
+  if (status.failed() > 0)
+    return {CONFLICT, status.error()};
+  return status.rebuilt() > 0 ? refusal{OK, {}} : refusal{NOT_FOUND, "It has been deleted."};
+}
+
+/// A partition reports only counts, and release 0.4.0 finds nothing for a list. If a partition's
+/// count falls short, its entities are therefore rebuilt one at a time.
+void rebuild_listed(session& with, batch_run& run, const rebuild_groups& groups) {
+  const auto done = rebuild_and_wait(with, listed_addresses(run, groups));
+  for (const auto& [partition, targets] : groups)
+    for (const auto i : targets)
+      if (!done)
+        run.finish(i, done.error());
+      else if (done->at(partition).rebuilt() == targets.size())
+        run.finish(i, {OK, {}});
+      else if (!run.is_over())
+        run.finish(i, rebuild_single_target(with, run.name(i), partition));
+}
+
+void rebuild_each_entity(session& with, batch_run& run) {
+  constexpr size_t addresses_per_order = 500;
+  for (size_t next = 0; next < run.size() && !run.is_over();) {
+    rebuild_groups groups;
+    for (const auto end = std::min(run.size(), next + addresses_per_order); next < end; ++next)
+      groups[with.access().routes().index_of(run.name(next))].push_back(next);
+    rebuild_listed(with, run, groups);
+  }
+}
+
+tl::expected<report, std::string> rebuild_states(session& with, const invocation& how) {
+  auto target = read_target(with, how.argument(0));
+  if (!target)
+    return tl::unexpected{target.error()};
+  if (!wants_batch(how, *target))
+    return rebuild_address_or_kind(with, target->text);
+  if (actors::installed_kinds().find(target->text))
+    target = target_pattern{target->text + "/*", true};
+  const auto found = find_entities(with, *target, false);
+  if (!found)
+    return tl::unexpected{found.error()};
+  return run_batch(with, how, *found,
+                   {.command = "rebuild",
+                    .verb = "Rebuild",
+                    .past = "Rebuilt",
+                    .noun = "entity",
+                    .plural = "entities",
+                    .act = [&with](batch_run& run) { rebuild_each_entity(with, run); },
+                    .skips_missing = true});
+}
+
 } // namespace
 
 command rebuild_command() {
   return {
     "rebuild",
-    {{"ADDRESS|KIND", word_kind::address}},
-    {},
+    {{"ADDRESS|KIND|PATTERN", word_kind::address}},
+    with_batch_options(),
     "Rebuild states from their events",
     "Replaces the snapshot of one entity, or of every entity of a kind, and waits until that\n"
-    "is done. An entity's messages wait while it is being rebuilt.",
+    "is done. An entity's messages wait while it is being rebuilt. With a pattern, the command\n"
+    "shows the matches and asks for confirmation. In a script, add --yes.",
     "rebuild " + application_shell().example_kind(),
     nullptr,
     rebuild_states};

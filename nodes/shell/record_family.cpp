@@ -2,12 +2,14 @@
 #include "nodes/reports/dead_letter_reports.hpp"
 #include "nodes/reports/flow_reports.hpp"
 #include "nodes/reports/history_report.hpp"
+#include "nodes/shell/batch.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/flow_drawing.hpp"
 #include "nodes/shell/session.hpp"
 #include "nodes/shell/shell_extension.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace touchline::shell {
 
@@ -73,7 +75,68 @@ result show_letter(session& with, const invocation& how) {
   return with.explained(reports::dead_letter_report({with.store()}, how.argument(0)));
 }
 
+/// The receiver's address and the position in its stream.
+std::pair<std::string, uint64_t> place_of_letter(const std::string& id) {
+  const auto mark = id.rfind('@');
+  return {id.substr(0, mark), to_number(id.substr(mark + 1)).value_or(0)};
+}
+
+/// Each receiver's letters are in the order in which they arrived.
+tl::expected<batch_targets, std::string> find_letters(session& with, const target_pattern& target) {
+  constexpr size_t letters_per_page = 1'000;
+  const auto prefix = target.prefix();
+  batch_targets out;
+  // Without its last byte, the prefix sorts before every ID that begins with it.
+  auto after = prefix.substr(0, prefix.empty() ? 0 : prefix.size() - 1);
+  for (auto has_more = true; has_more && !out.has_too_many();) {
+    auto page
+      = with.explained(reports::dead_letters_report({with.store()}, after, letters_per_page));
+    if (!page)
+      return tl::unexpected{page.error()};
+    out.table.columns = page->table->columns;
+    for (auto& row : page->table->rows)
+      if (after = row.front(); target.fits(after))
+        out.table.rows.push_back(std::move(row));
+    has_more = !page->data["next"].is_null() && after.compare(0, prefix.size(), prefix) <= 0;
+  }
+  std::ranges::sort(out.table.rows, {}, [](const auto& row) { return place_of_letter(row[0]); });
+  return out;
+}
+
+/// One at a time, because a handler that fails again restarts its entity at each attempt.
+void retry_each_letter(session& with, batch_run& run) {
+  restart_pacer pacer{with};
+  for (size_t i = 0; i < run.size() && !run.is_over(); ++i) {
+    const auto receiver = place_of_letter(run.name(i)).first;
+    if (!pacer.wait_for(receiver))
+      return;
+    const auto outcome = reports::find_dead_letter({with.store()}, run.name(i))
+                           .map([&with](const DeadLetter& letter) { return with.retry(letter); });
+    if (outcome && outcome->code == HANDLER_FAILED)
+      pacer.note(receiver, with.config().runtime.handler_attempts);
+    run.finish(i, outcome ? refusal{outcome->code, outcome->text} : outcome.error());
+  }
+}
+
+result retry_many_letters(session& with, const invocation& how, const target_pattern& target) {
+  const auto found = find_letters(with, target);
+  if (!found)
+    return tl::unexpected{found.error()};
+  return run_batch(with, how, *found,
+                   {.command = "dead-letters retry",
+                    .verb = "Resend",
+                    .past = "Delivered",
+                    .noun = "dead letter",
+                    .plural = "dead letters",
+                    .act = [&with](batch_run& run) { retry_each_letter(with, run); }});
+}
+
 result retry_letter(session& with, const invocation& how) {
+  const auto target = read_target(with, how.argument(0), '@');
+  if (!target)
+    return tl::unexpected{target.error()};
+  if (wants_batch(how, *target))
+    return retry_many_letters(with, how, *target);
   auto letter = find_letter(with, how.argument(0));
   if (!letter)
     return tl::unexpected{letter.error()};
@@ -176,10 +239,13 @@ std::vector<command> record_family() {
      nullptr,
      show_letter},
     {"dead-letters retry",
-     {letter},
-     {},
-     "Resend a dead letter to its receiver",
-     "The dead letter is removed if the message is handled, and kept if it fails again.",
+     {{"ID|PATTERN", word_kind::dead_letter}},
+     with_batch_options(),
+     "Resend one dead letter, or all that match",
+     "A dead letter is removed if its message is handled, and kept if it fails again. With a\n"
+     "pattern, such as KIND/*, the command shows the matches and asks for confirmation. In a "
+     "script,\n"
+     "add --yes.",
      "dead-letters retry " + example + "@7",
      nullptr,
      retry_letter},

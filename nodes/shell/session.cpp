@@ -176,13 +176,18 @@ answer session::send(const std::string& id, std::shared_ptr<const google::protob
                      const message_info& info, bool is_linearizable) {
   if (is_query(info))
     return nodes::ask_gateway(*access_, info, *body, is_linearizable);
+  std::optional<answer> reply;
+  post(
+    id, std::move(body), info, [&reply](const answer& x) { reply = x; }, is_linearizable);
+  return wait(id, reply);
+}
+
+void session::post(const std::string& id, std::shared_ptr<const google::protobuf::Message> body,
+                   const message_info& info, actors::answer_callback done, bool is_linearizable) {
   if (grant_)
     if (auto wrong = check_permission(*grant_, info, *body))
-      return {id, wrong->code, wrong->text, {}, 0, false};
-  std::optional<answer> reply;
-  client_->post(
-    id, info.number, std::move(body), [&reply](const answer& x) { reply = x; }, is_linearizable);
-  return wait(id, reply);
+      return done({id, wrong->code, wrong->text, {}, 0, false});
+  client_->post(id, info.number, std::move(body), std::move(done), is_linearizable);
 }
 
 answer session::send_audited(const std::string& what, const std::string& id,

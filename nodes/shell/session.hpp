@@ -88,6 +88,14 @@ public:
   answer send(const std::string& id, std::shared_ptr<const google::protobuf::Message> body,
               const message_info& info, bool is_linearizable = false);
 
+  /// Like `send` for a command, without waiting. `done` may run before this returns, or when
+  /// `client` next waits.
+  void post(const std::string& id, std::shared_ptr<const google::protobuf::Message> body,
+            const message_info& info, actors::answer_callback done, bool is_linearizable = false);
+
+  /// For commands that keep several messages in flight. They must leave none behind.
+  actors::client& client() noexcept { return *client_; }
+
   /// Like `send`, and notes `what` in the audit log before and after.
   answer send_audited(const std::string& what, const std::string& id,
                       std::shared_ptr<const google::protobuf::Message> body,

@@ -1,6 +1,7 @@
 #include "nodes/shell/shell.hpp"
 
 #include "nodes/security/password_input.hpp"
+#include "nodes/shell/confirmation.hpp"
 #include "nodes/shell/gateway_family.hpp"
 #include "nodes/shell/line_editor.hpp"
 #include "nodes/shell/session.hpp"
@@ -10,7 +11,6 @@
 
 #include <iostream>
 
-#include <termios.h>
 #include <unistd.h>
 
 namespace touchline::shell {
@@ -20,17 +20,6 @@ namespace {
 constexpr int succeeded = 0;
 constexpr int failed = 1;
 constexpr int stopped_by_ctrl_c = 130;
-
-/// Yes or no from the terminal; Ctrl-C and the end of input are no.
-bool ask(const std::string& question) {
-  // What was typed, or pasted, before the question is no answer to it.
-  ::tcflush(STDIN_FILENO, TCIFLUSH);
-  std::cout << question << " [y/N] " << std::flush;
-  std::string line;
-  for (char c = 0; ::read(STDIN_FILENO, &c, 1) == 1 && c != '\n';)
-    line += c;
-  return line == "y" || line == "Y" || line == "yes";
-}
 
 /// Runs commands in a session.
 class shell {
@@ -71,8 +60,10 @@ private:
       return tell(where + parsed.error());
     if (const auto why = check_gateway_use(*parsed))
       return tell(where + *why);
-    if (auto agreed = agree(*parsed); !agreed)
-      return tell(where + agreed.error());
+    if (const auto question = parsed->what->question)
+      if (auto agreed = confirm(with_, parsed->how, parsed->what->name, question(parsed->how));
+          !agreed)
+        return tell(where + agreed.error());
     auto result = parsed->what->run(with_, parsed->how);
     // Of what failed there is another sentence.
     if (auto warning = with_.questions().take_warning(); result && !warning.empty())
@@ -83,20 +74,6 @@ private:
     if (!over_)
       with_.show(*result);
     return std::cout || tell("Cannot write to standard output.");
-  }
-
-  /// Whether what cannot be undone may be done; one sentence when not.
-  tl::expected<void, std::string> agree(const parsed_command& x) const {
-    if (!x.what->question || with_.options().yes || x.how.has("--yes"))
-      return {};
-    auto question = x.what->question(x.how);
-    if (!with_.options().interactive)
-      return tl::unexpected{x.what->name
-                            + " needs confirmation. Add --yes to run it without a terminal. ("
-                            + question + ')'};
-    if (ask(question))
-      return {};
-    return tl::unexpected{std::string{"Cancelled. Nothing was changed."}};
   }
 
   bool tell(const std::string& sentence) const {

@@ -4,6 +4,8 @@
 #include "actors/runtime/partitions/placement.hpp"
 #include "messages/runtime/catalogue.hpp"
 
+#include <sstream>
+
 namespace touchline::actors {
 
 namespace {
@@ -21,13 +23,31 @@ bool has_outdated_snapshot(const sweep_source& from, const std::string& address,
   return stored && snapshot.ParseFromString(stored->bytes) && !is_current(snapshot, kind);
 }
 
+/// The named entities that exist in this partition. An address cannot contain a line break.
+sweep_page read_named_entities(const sweep_source& from, uint64_t order, const std::string& names) {
+  sweep_page out{order};
+  std::istringstream lines{names};
+  for (std::string address; std::getline(lines, address);) {
+    if (!from.kinds.find(kind_of(address))
+        || partition_of(address, from.partitions) != from.partition)
+      continue;
+    const auto stored = from.store.addresses(address, {}, 1);
+    if (!stored)
+      out.error = stored.error().text + '.';
+    else if (!stored->empty() && stored->front() == address)
+      out.found.push_back(address);
+  }
+  return out;
+}
+
 } // namespace
 
 sweep_page read_sweep_page(const sweep_source& from, uint64_t order, const std::string& target,
                            const std::string& after) {
-  const auto is_address = target.find('/') != std::string::npos;
-  const auto prefix = is_address || target.empty() ? target : target + '/';
-  const auto addresses = from.store.addresses(prefix, after, is_address ? 1 : sweep_page_addresses);
+  if (target.find('/') != std::string::npos)
+    return read_named_entities(from, order, target);
+  const auto prefix = target.empty() ? target : target + '/';
+  const auto addresses = from.store.addresses(prefix, after, sweep_page_addresses);
   sweep_page out{order};
   if (!addresses) {
     out.error = addresses.error().text + '.';
@@ -36,7 +56,6 @@ sweep_page read_sweep_page(const sweep_source& from, uint64_t order, const std::
   for (const auto& address : *addresses) {
     const auto* kind = from.kinds.find(kind_of(address));
     if (kind && partition_of(address, from.partitions) == from.partition
-        && (!is_address || address == target)
         && (order != 0 || has_outdated_snapshot(from, address, *kind)))
       out.found.push_back(address);
   }

@@ -5,11 +5,11 @@
 #include "nodes/backup/moment.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/shell/command_families.hpp"
+#include "nodes/shell/duration_word.hpp"
 #include "nodes/shell/terminal.hpp"
 #include "nodes/simulation/world/program_words.hpp"
 #include "text/counted.hpp"
 
-#include <caf/config_value.hpp>
 #include <fmt/format.h>
 
 #include <csignal>
@@ -171,16 +171,7 @@ report finish_upgrade(sandbox_cluster& x, const invocation&) {
 std::optional<int64_t> skipped_ms(const std::string& text, int64_t now_ms) {
   if (const auto moment = nodes::parse_moment(text))
     return *moment - now_ms;
-  // The configuration's parser knows the units, except days. It is not given the count, because it
-  // does not check for overflow.
-  const auto digits = text.find_last_of("0123456789") + 1;
-  const auto count = shell::to_number(text.substr(0, digits));
-  const auto name = text.substr(digits);
-  const auto unit = caf::get_as<caf::timespan>(caf::config_value{name == "d" ? "24h" : '1' + name});
-  if (!count || !unit || *unit < std::chrono::milliseconds{1})
-    return std::nullopt;
-  return static_cast<int64_t>(std::min<uint64_t>(*count, UINT32_MAX))
-         * std::chrono::duration_cast<std::chrono::milliseconds>(*unit).count();
+  return shell::to_duration_ms(text);
 }
 
 report skip_time(sandbox_cluster& x, const invocation& how) {

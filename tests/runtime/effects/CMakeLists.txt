@@ -7,6 +7,7 @@ foreach(target shop_messages effects_shop)
 endforeach()
 
 touchline_node_test(effect_settings_test settings_test.mjs NEEDS effects_shop)
+touchline_node_test(many_targets_test many_targets_test.mjs NEEDS effects_shop LABELS cluster)
 touchline_node_test(running_effects_test running_test.mjs NEEDS effects_shop LABELS cluster)
 touchline_node_test(sent_replies_test sent_replies_test.mjs NEEDS effects_shop)
 touchline_node_test(stored_effects_test stored_test.mjs NEEDS effects_shop LABELS cluster)

@@ -93,6 +93,23 @@ touchline::task<> handle_order(touchline::workflow<Order>& w, Place place) {
   w.status().set_stage("shipped");
 }
 
+/// BROKEN_SHELVES stands for a release with a faulty handler.
+struct shelf {
+  static constexpr std::string_view kind = "shelf";
+  using state = Shelf;
+  using event = Restock;
+  using messages = touchline::message_list<Restock>;
+
+  static touchline::decided<event> decide(const state&, const Restock& restock,
+                                          const touchline::header&) {
+    if (std::getenv("BROKEN_SHELVES"))
+      throw std::runtime_error{"The shelf is broken."};
+    return touchline::decision<event>{}.record(restock);
+  }
+
+  static void apply(state& stock, const event& restock) { stock.add_items(restock.item()); }
+};
+
 } // namespace
 } // namespace shop
 
@@ -100,6 +117,7 @@ int main(int argc, char** argv) {
   using namespace std::chrono_literals;
   touchline::application app{"shop", shop_messages()};
   app.workflow<shop::handle_order>("order")
+    .entity<shop::shelf>()
     .effect<shop::Pay>(shop::call_service<shop::Pay>,
                        {.concurrency = 2, .timeout = 1h, .first_delay = 1h, .longest_delay = 1h})
     .effect<shop::Notify>(

@@ -97,7 +97,7 @@ BOOST_AUTO_TEST_CASE(the_overview_names_every_command) {
 }
 
 BOOST_AUTO_TEST_CASE(what_cannot_be_undone_asks_first) {
-  for (const auto* name : {"drain", "remove", "transfer", "restart", "dead-letters drop"}) {
+  for (const auto* name : {"drain", "remove", "transfer", "dead-letters drop"}) {
     const auto* x = all_commands().find(name);
     BOOST_TEST_REQUIRE(x);
     BOOST_TEST(x->question != nullptr, name);
