@@ -1,5 +1,5 @@
 // What it costs to look into three nodes: a page of actors of which there are many, an actor that
-// is inspected while it works, and a tail under full load.
+// is inspected while it works, a tail under full load, and `top`.
 //
 //   bench_cluster_operator [TEAMS] [SECONDS]    100,000 teams, 2 s for each measurement
 #include "bench/cluster/trial_cluster.hpp"
@@ -8,6 +8,7 @@
 #include "messages/league/clubs/teams.hpp"
 
 #include "actors/runtime/client.hpp"
+#include "actors/runtime/partitions/load_meter.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/access/cluster_questions.hpp"
 
@@ -171,6 +172,51 @@ followed measure_tail(trial_cluster& cluster, steady::duration duration) {
   return out;
 }
 
+/// What every message pays for `top`, whether somebody watches or not.
+double metering_seconds() {
+  constexpr int messages = 10'000'000;
+  actors::load_interval interval;
+  actors::load_meter meter;
+  const auto begin = steady::now();
+  for (int i = 0; i < messages; ++i) {
+    const auto since = steady::now();
+    meter.add(interval, steady::now() - since);
+  }
+  const auto elapsed = seconds(steady::now() - begin);
+  interval.advance(actors::load_interval::shortest_ms);
+  return elapsed / meter.rates(interval).messages_per_second;
+}
+
+/// The full load, while nobody watches and while `top` refreshes every second.
+void measure_top(trial_cluster& cluster, steady::duration duration, int teams) {
+  onlooker who{cluster};
+  looked_at rates;
+  std::vector<double> sample_ms;
+  uint64_t in_memory = 0;
+  for (int i = 0; i < rounds; ++i) {
+    rates.alone.push_back(measure_commands(cluster, full_load, duration).per_second);
+    std::jthread top{[&](const std::stop_token& stop) {
+      for (; !stop.stop_requested(); std::this_thread::sleep_for(std::chrono::seconds{1}))
+        sample_ms.push_back(milliseconds_of([&] {
+          in_memory = std::max(in_memory, value_of(who.questions.top({})).total().actors());
+        }));
+    }};
+    rates.watched.push_back(measure_commands(cluster, full_load, duration).per_second);
+    top.request_stop();
+    top.join();
+    rates.ratios.push_back(rates.watched.back() / rates.alone.back());
+  }
+  print_row("top of " + std::to_string(teams) + " teams, median and slowest, ms",
+            number(quantile(sample_ms, 0.5), 1), number(quantile(sample_ms, 1), 1), "-", "< 1000");
+  print_row("entities in memory meanwhile, at most", std::to_string(in_memory), "-", "-", "");
+  print_row("commands a second, with top : without", number(quantile(rates.watched, 0.5)),
+            number(quantile(rates.alone, 0.5)), number(quantile(rates.ratios, 0.5), 2), "");
+  const auto metering_ns = metering_seconds() * 1e9;
+  const auto command_ns = 1e9 / quantile(rates.alone, 0.5);
+  print_row("ns for each command, metering : in all", number(metering_ns), number(command_ns),
+            number(metering_ns / command_ns, 4), "< 0.01");
+}
+
 } // namespace
 
 int main(int argc, char** argv) {
@@ -186,6 +232,7 @@ int main(int argc, char** argv) {
   create_teams(cluster, teams);
   auto created_s = seconds(steady::now() - begin);
   onlooker who{cluster};
+  measure_top(cluster, duration, teams);
   std::vector<double> first;
   auto pages = measure_pages(who, "team/*");
   for (int i = 0; i < rounds; ++i) {

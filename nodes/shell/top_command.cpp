@@ -109,7 +109,7 @@ report watch_top(session& with, const TopQuery& query) {
     return {};
   auto& rows = *sample->value.mutable_row();
   rows.erase(rows.begin() + std::min(rows.size(), rows_left_behind), rows.end());
-  return top_sample_report(screen.list().query(), *sample);
+  return top_sample_report(screen.list().query(), *sample, with.options().style.width);
 }
 
 tl::expected<report, std::string> show_top(session& with, const invocation& how) {
@@ -124,7 +124,7 @@ tl::expected<report, std::string> show_top(session& with, const invocation& how)
       && with.options().format == nodes::output_format::text && full_screen::is_available())
     return watch_top(with, *query);
   return with.explained(with.questions().top(*query).map(
-    [&query](const top_answer& x) { return top_sample_report(*query, x); }));
+    [&](const top_answer& x) { return top_sample_report(*query, x, with.options().style.width); }));
 }
 
 } // namespace

@@ -167,7 +167,7 @@ void top_list::draw_rows(screen_lines& out) {
   const auto end = std::min(row_count(), first_shown_ + page_);
   constexpr size_t margin = 2;
   const auto width = std::max(out.style().width, margin + 1) - margin;
-  const auto lines = split_lines(to_text(top_table(query_, sample), {width, false}));
+  const auto lines = split_lines(to_text(top_table(query_, sample, width), {width, false}));
   out.add_heading("  " + lines.front());
   for (auto row = first_shown_; row < end; ++row)
     if (row == selected_)

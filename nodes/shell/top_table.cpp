@@ -63,9 +63,16 @@ std::string top_cell(TopQuery::Column column, const TopRow& x) {
   }
 }
 
-reports::text_column top_column(const TopQuery& query, TopQuery::Column column) {
-  constexpr std::array<const char*, TopQuery::Column_ARRAYSIZE> titles{
-    "Msg/s", "Ms/s", "Mailbox", "State", "Restarts", "Node", "Part", "", "Actors"};
+reports::text_column top_column(const TopQuery& query, TopQuery::Column column, bool is_narrow) {
+  const std::array<const char*, TopQuery::Column_ARRAYSIZE> titles{"Msg/s",
+                                                                   "Ms/s",
+                                                                   is_narrow ? "Mbox" : "Mailbox",
+                                                                   "State",
+                                                                   is_narrow ? "Rst" : "Restarts",
+                                                                   "Node",
+                                                                   "Part",
+                                                                   "",
+                                                                   "Actors"};
   constexpr std::array<const char*, TopQuery::Grouping_ARRAYSIZE> name_titles{
     "Actor", "Kind", "Tenant", "Partition", "Node"};
   constexpr size_t narrowest_name = 12;
@@ -108,11 +115,17 @@ std::vector<TopQuery::Column> top_table_columns(TopQuery::Grouping grouping) {
   return out;
 }
 
-reports::text_table top_table(const TopQuery& query, const cluster::TopSample& sample) {
-  const auto columns = top_table_columns(query.grouping());
+reports::text_table top_table(const TopQuery& query, const cluster::TopSample& sample,
+                              size_t width) {
+  // The layout depends on the window alone, so that it does not change from one sample to the next.
+  constexpr size_t wide_window = 96;
+  const auto is_narrow = width > 0 && width < wide_window && query.grouping() == TopQuery::BY_ACTOR;
+  auto columns = top_table_columns(query.grouping());
+  if (is_narrow && query.sort() != TopQuery::PARTITION)
+    std::erase(columns, TopQuery::PARTITION);
   reports::text_table out;
   for (const auto column : columns)
-    out.columns.push_back(top_column(query, column));
+    out.columns.push_back(top_column(query, column, is_narrow));
   for (const auto& row : sample.row()) {
     auto& cells = out.rows.emplace_back();
     for (const auto column : columns)
@@ -139,10 +152,11 @@ std::string top_warnings(const top_answer& sample) {
               : "");
 }
 
-reports::report top_sample_report(const TopQuery& query, const top_answer& sample) {
+reports::report top_sample_report(const TopQuery& query, const top_answer& sample, size_t width) {
   const auto& x = sample.value;
-  reports::report out{nodes::top_json(query, sample), top_table(query, x),
+  reports::report out{nodes::top_json(query, sample), top_table(query, x, width),
                       top_totals_text(x.total()) + ".\n", top_warnings(sample)};
+  out.table->columns.front().least = 0;
   out.csv = top_csv(out.data["rows"]);
   if (x.matching_rows() == 0)
     out.after += "No actor in memory matches. `actors` also lists those that are unloaded.\n";

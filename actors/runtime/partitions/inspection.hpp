@@ -58,6 +58,8 @@ struct load_row {
   uint32_t restarts = 0;
   /// Nothing until the state has been measured.
   std::optional<uint64_t> state_bytes;
+  /// Seconds since 1970.
+  int64_t last_active_s = 0;
 };
 
 /// In no particular order.

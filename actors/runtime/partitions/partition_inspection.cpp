@@ -58,13 +58,15 @@ caf::result<load_rows> partition_actor::loads(const load_query& query) {
     return caf::make_error(caf::sec::runtime_error, "the partition is not open yet");
   load_rows out;
   size_t measured = 0;
+  const auto clock_offset_ms = environment_.entities->time->now_ms() - now_ms();
   for (auto id = ages_.rbegin(); id != ages_.rend(); ++id) {
     auto& x = slots_.at(*id);
     if (!fits_pattern(query.pattern, x.address))
       continue;
     const auto rates = x.load.rates(interval_);
     out.rows.push_back({x.address, rates.messages_per_second, rates.handler_ms_per_second,
-                        static_cast<uint32_t>(x.waiting.size()), x.restarts, x.state_bytes});
+                        static_cast<uint32_t>(x.waiting.size()), x.restarts, x.state_bytes,
+                        (x.last_active_ms + clock_offset_ms) / 1'000});
     // Once in an interval, however many people watch.
     if (x.has_stale_size && x.measured_in != interval_.number() && x.state == slot_state::running
         && measured++ < max_measured_at_once) {

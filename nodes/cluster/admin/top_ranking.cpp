@@ -18,6 +18,7 @@ struct rank_key {
   /// The least comes first.
   double value = 0;
   double messages = 0;
+  int64_t last_active = 0;
   std::string_view name;
 };
 
@@ -31,6 +32,7 @@ struct row_values {
   uint64_t restarts;
   uint32_t node;
   uint32_t partition;
+  int64_t last_active_s;
 };
 
 double sort_value(const TopQuery& query, const row_values& x) {
@@ -60,23 +62,27 @@ double sort_value(const TopQuery& query, const row_values& x) {
 }
 
 rank_key key_of(const TopQuery& query, const row_values& x) {
-  return {sort_value(query, x), query.sort() == TopQuery::NAME ? 0 : -x.messages, x.name};
+  if (query.sort() == TopQuery::NAME)
+    return {sort_value(query, x), 0, 0, x.name};
+  return {sort_value(query, x), -x.messages, -x.last_active_s, x.name};
 }
 
 rank_key key_of(const TopQuery& query, const TopRow& x) {
   return key_of(query,
                 {x.name(), x.actors(), x.messages_per_second(), x.handler_ms_per_second(),
                  x.mailbox(), x.state_bytes(), x.restarts(), x.node().empty() ? 0 : x.node(0),
-                 x.partition().empty() ? 0 : x.partition(0)});
+                 x.partition().empty() ? 0 : x.partition(0), x.last_active_s()});
 }
 
-/// Leaves the first `limit` in order. Ties go to the busier row, and then by name.
+/// Leaves the first `limit` in order. Ties go to the busier row, then to the one that was active
+/// last.
 template <class Item>
 void keep_first(const TopQuery& query, std::vector<std::pair<rank_key, Item>>& items,
                 size_t limit) {
   const auto is_before = [&query](const auto& x, const auto& y) {
-    const auto order = std::tie(x.first.value, x.first.messages, x.first.name)
-                       <=> std::tie(y.first.value, y.first.messages, y.first.name);
+    const auto order
+      = std::tie(x.first.value, x.first.messages, x.first.last_active, x.first.name)
+        <=> std::tie(y.first.value, y.first.messages, y.first.last_active, y.first.name);
     return query.is_reversed() ? std::is_gt(order) : std::is_lt(order);
   };
   const auto end = items.begin() + static_cast<std::ptrdiff_t>(std::min(limit, items.size()));
@@ -103,6 +109,7 @@ void add_row(TopRow& sum, const TopRow& x) {
   sum.set_state_bytes(sum.state_bytes() + x.state_bytes());
   sum.set_unmeasured(sum.unmeasured() + x.unmeasured());
   sum.set_restarts(sum.restarts() + x.restarts());
+  sum.set_last_active_s(std::max(sum.last_active_s(), x.last_active_s()));
   for (const auto node : x.node())
     add_number(*sum.mutable_node(), node);
   for (const auto partition : x.partition())
@@ -124,6 +131,7 @@ struct placed_load {
     out.set_state_bytes(load->state_bytes.value_or(0));
     out.set_unmeasured(load->state_bytes ? 0 : 1);
     out.set_restarts(load->restarts);
+    out.set_last_active_s(load->last_active_s);
     out.clear_node();
     out.add_node(node);
     out.clear_partition();
@@ -152,7 +160,8 @@ struct placed_load {
             load->state_bytes.value_or(0),
             load->restarts,
             node,
-            partition};
+            partition,
+            load->last_active_s};
   }
 };
 

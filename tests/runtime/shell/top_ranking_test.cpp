@@ -112,6 +112,15 @@ BOOST_AUTO_TEST_CASE(a_group_can_be_opened) {
     nodes::top_json(query, {sample_of(query), {}, {}})["rows"][0]["state_bytes"].is_null());
 }
 
+BOOST_AUTO_TEST_CASE(idle_actors_are_ordered_by_their_last_message) {
+  const cluster::partition_loads loads{
+    {0, {{{"team/en/a", 0, 0, 0, 0, 1, 100}, {"team/en/b", 0, 0, 0, 0, 1, 200}}}}};
+  const auto query = query_of("messages", "actor", 1);
+  BOOST_TEST(
+    cluster::merge_samples(query, {cluster::rank_entities(query, loads, 1, 1)}).row(0).name()
+    == "team/en/b");
+}
+
 BOOST_AUTO_TEST_CASE(too_many_groups_are_reported) {
   cluster::partition_loads loads;
   for (size_t i = 0; i <= cluster::max_top_groups; ++i)

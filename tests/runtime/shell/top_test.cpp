@@ -38,8 +38,9 @@ std::string selected_line(const std::string& frame) {
 /// Three nodes with one entity for each of many leagues, all of which stay in memory.
 class crowded_cluster {
 public:
-  explicit crowded_cluster(int entities)
-    : nodes_{{.node_lines = "max-active-entities = 50000\nidle-timeout = 1h\nsnapshot-every = 8"}},
+  explicit crowded_cluster(int entities, const std::string& cluster_lines = {})
+    : nodes_{{.cluster_lines = cluster_lines,
+              .node_lines = "max-active-entities = 50000\nidle-timeout = 1h\nsnapshot-every = 8"}},
       entities_{entities} {
     nodes_.start_all();
     access_ = nodes::connect_access(nodes_.connection(), {}).value();
@@ -123,7 +124,8 @@ std::string frame_with(pseudo_terminal& shell, const std::string& text) {
 } // namespace
 
 BOOST_AUTO_TEST_CASE(top_finds_one_hot_actor_among_100_000_within_two_refreshes) {
-  crowded_cluster crowd{100'000};
+  // A new leader would start with no entities in memory.
+  crowded_cluster crowd{100'000, "election-timeout = 4s\nconnection-timeout = 12s"};
   crowd.start_load();
   auto shell = crowd.open_shell();
   shell.wait_for("/node-");
