@@ -25,6 +25,11 @@ test('the figures beside the targets are those of bench/README.md', () => {
     assert.equal(cells.at(-2), measured.find(x => x[0] === cells.at(-1))?.[1], where);
 });
 
+test("the README's actor is that of the counter example", () => {
+  const [actor] = read('README.md').match(/^struct counter \{[^`]+/mu);
+  assert.ok(read('examples/counter/main.cpp').includes(actor), actor);
+});
+
 test('the pages outside the reference have at most 32,000 words', () => {
   const manual = pages.filter(x => /^(README|docs\/(?!reference\/|glossary))/u.test(x));
   const words = manual.flatMap(page => read(page).match(/\S+/gu)).length;
