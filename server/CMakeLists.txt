@@ -7,6 +7,12 @@ file(GLOB_RECURSE page_files RELATIVE ${PROJECT_SOURCE_DIR}/web CONFIGURE_DEPEND
 list(FILTER page_files EXCLUDE REGEX "^(components|operator|vendor)/")
 touchline_page(page_content FUNCTION league_page_files INDEX index.html PACKED FILES ${page_files})
 
+# The demo plays config/england.conf wherever the program is installed.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/config/england.conf)
+file(READ ${PROJECT_SOURCE_DIR}/config/england.conf england_conf)
+set(english_leagues ${CMAKE_CURRENT_BINARY_DIR}/english_leagues.cpp)
+configure_file(demo/english_leagues.cpp.in ${english_leagues} @ONLY)
+
 # The rows of the views.
 file(GLOB row_protos RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS views/*.proto)
 touchline_protos(view_protos ${row_protos})
@@ -31,7 +37,7 @@ touchline_batch(cold entries routes/entries)
 touchline_batch(cold push routes/push)
 touchline_batch(cold commands)
 touchline_batch(cold shell demo settings)
-touchline_library(server HEADERS league LEVEL warm EXCEPT ^main\\.cpp$ GENERATED ${page_content}
+touchline_library(server HEADERS league LEVEL warm EXCEPT ^main\\.cpp$ GENERATED ${page_content} ${english_leagues}
   LINKS touchline_view_protos touchline_contexts touchline_command_line date::date-tz)
 set_property(SOURCE ${CMAKE_CURRENT_BINARY_DIR}/Unity/unity_hot_server_top_cxx.cxx
   PROPERTY COMPILE_DEFINITIONS TOUCHLINE_VERSION="${PROJECT_VERSION}")

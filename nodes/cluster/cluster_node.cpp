@@ -499,6 +499,7 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   env.connections = peer_environment_;
   env.guard = guard_;
   env.keeps_schema = true;
+  env.is_demo = setup.is_demo;
   env.runtime = runtime_.get();
   env.store = store_.get();
   env.compaction = &store_->compaction();

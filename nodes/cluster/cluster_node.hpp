@@ -86,6 +86,8 @@ struct cluster_node_setup {
   std::function<storage::result<void>(const storage::lmdb_options& copy,
                                       const storage::store& cluster)>
     erase_in_copy = {};
+  /// See cluster_node_options.
+  bool is_demo = false;
 };
 
 /// A node that runs as long as this object lives.

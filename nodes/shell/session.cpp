@@ -11,6 +11,7 @@
 #include "nodes/security/authentication.hpp"
 #include "nodes/security/password_input.hpp"
 #include "nodes/shell/command_families.hpp"
+#include "nodes/shell/demo_family.hpp"
 #include "nodes/shell/gateway_names.hpp"
 #include "nodes/shell/shell_extension.hpp"
 #include "nodes/shell/terminal.hpp"
@@ -108,7 +109,9 @@ tl::expected<void, std::string> session::reconnect() {
 }
 
 const command_table& session::commands() const {
-  return options_.simulation ? options_.simulation->commands() : all_commands();
+  if (options_.simulation)
+    return options_.simulation->commands();
+  return is_demo_ ? demo_commands() : all_commands();
 }
 
 int64_t session::now_ms() const {
@@ -144,6 +147,7 @@ std::optional<std::string> session::news() {
   if (cluster_.empty() && node_ != 0) {
     if (auto map = nodes::read_map(*access_))
       cluster_ = map->cluster();
+    is_demo_ = is_demo_cluster(*this);
   }
   if (node_ == before)
     return std::nullopt;

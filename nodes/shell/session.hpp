@@ -178,6 +178,7 @@ private:
   /// Of the account; nothing for nobody in particular.
   std::optional<Grant> grant_;
   std::string cluster_;
+  bool is_demo_ = false;
   std::vector<uint32_t> known_;
   uint32_t node_ = 0;
   uint64_t reads_ = 0;

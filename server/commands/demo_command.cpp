@@ -5,8 +5,10 @@
 #include "nodes/command_line/serving/node_tasks.hpp"
 #include "nodes/front/front.hpp"
 #include "nodes/records/temporary_folder.hpp"
+#include "server/demo/cluster_demo.hpp"
 #include "server/demo/demo_league.hpp"
 #include "server/demo/demo_teams.hpp"
+#include "server/seasons/pace.hpp"
 
 #include <fmt/format.h>
 #include <spdlog/spdlog.h>
@@ -74,20 +76,44 @@ int run_demo(const std::string& listen) {
       "such as 127.0.0.1:8080.");
   const temporary_folder directory{"touchline-demo"};
   if (directory.path().empty())
-    return fail("Cannot create a temporary directory. Set TMPDIR to one that you can write to.");
+    return fail(demo::no_temporary_folder);
   return serve_demo(directory.path(), page);
 }
+
+struct demo_arguments {
+  std::string listen = "127.0.0.1:8080";
+  bool is_cluster = false;
+  double pace = demo::default_pace;
+};
 
 } // namespace
 
 void add_demo_command(CLI::App& app, chosen_command& chosen) {
-  auto listen = std::make_shared<std::string>("127.0.0.1:8080");
-  auto* command = app.add_subcommand("demo", "Start a sample league to explore in the browser");
-  command->footer("The league is made up: three divisions in the middle of their season, with "
-                  "accounts for a secretary, a club and a referee. It is kept in a temporary "
-                  "directory, which is deleted when you stop the command.");
-  command->add_option("--listen", *listen, "HOST:PORT on this machine (default: 127.0.0.1:8080)");
-  command->callback([listen, &chosen] { chosen = [listen] { return run_demo(*listen); }; });
+  const auto args = std::make_shared<demo_arguments>();
+  auto* command
+    = app.add_subcommand("demo", "Start a sample league or a sample cluster to explore");
+  command->footer(
+    "The league is made up: three divisions in the middle of their season, with accounts for a "
+    "secretary, a club and a referee. It is kept in a temporary directory, which is deleted when "
+    "you stop the command.\n"
+    "With --cluster, three nodes on this machine simulate a season of the four English divisions. "
+    "The shell and the operator's page can make actors fail and kill nodes. The final tables are "
+    "compared with those of an undisturbed run, and the exit status is 1 if they differ.");
+  auto* listen = command->add_option("--listen", args->listen,
+                                     "HOST:PORT on this machine (default: 127.0.0.1:8080)");
+  auto* cluster
+    = command->add_flag("--cluster", args->is_cluster, "Play a season on a cluster of three nodes")
+        ->excludes(listen);
+  command
+    ->add_option("--pace", args->pace,
+                 fmt::format("Matches to play per second (default: {})", demo::default_pace))
+    ->check(CLI::Range(slowest_pace, fastest_pace))
+    ->needs(cluster);
+  command->callback([args, &chosen] {
+    chosen = [args] {
+      return args->is_cluster ? demo::run_cluster_demo(args->pace) : run_demo(args->listen);
+    };
+  });
 }
 
 } // namespace touchline::nodes

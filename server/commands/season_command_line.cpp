@@ -152,9 +152,9 @@ tl::expected<std::filesystem::path, std::string> configuration_for_pyramid(
   const league_arguments& args) {
   const std::filesystem::path own{args.pyramid_file};
   if (const auto file = settings_file::read_without_environment(own);
-      file && file->settings().contains("cluster"))
+      says_where_to_work(args) || (file && file->settings().contains("cluster")))
     return own;
-  return choose_launched_cluster(args).map(
+  return choose_launched_cluster().map(
     [&own](const std::filesystem::path& launched) { return launched.empty() ? own : launched; });
 }
 

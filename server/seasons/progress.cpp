@@ -61,6 +61,11 @@ void progress::advance(const std::string& match) {
     print_line();
 }
 
+void progress::note(const std::string& line) const {
+  if (out_)
+    std::fprintf(out_, "%s%s\n", terminal_ ? "\r\033[K" : "", line.c_str());
+}
+
 void progress::end() {
   if (out_ && terminal_ && drawn_ms_ != 0)
     std::fprintf(out_, "\r\033[K");

@@ -19,6 +19,9 @@ public:
   /// One more match was played.
   void advance(const std::string& match);
 
+  /// Prints a line in place of the bar, which the next match draws again below it.
+  void note(const std::string& line) const;
+
   /// The season is over, or was broken off.
   void end();
 

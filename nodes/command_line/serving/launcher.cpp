@@ -125,9 +125,9 @@ void handle_broken_pipes(sighandler_t how) {
   ::sigaction(SIGPIPE, &action, nullptr);
 }
 
-/// Becomes the program. Between fork and exec only what POSIX allows there.
-[[noreturn]] void become(const std::vector<char*>& arguments, int output, pid_t parent,
-                         const sigset_t& mask) {
+/// Runs the node in a forked process. An exception must not unwind the launcher's copied stack.
+[[noreturn]] void become(const launched_node& node, const std::vector<char*>& arguments, int output,
+                         pid_t parent, const sigset_t& mask) noexcept {
   ::setpgid(0, 0);
   // The launcher may have died before the call took effect.
   if (::prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || ::getppid() != parent)
@@ -140,6 +140,8 @@ void handle_broken_pipes(sighandler_t how) {
   ::close_range(STDERR_FILENO + 1, std::numeric_limits<unsigned>::max(), 0);
   handle_broken_pipes(SIG_DFL);
   ::sigprocmask(SIG_SETMASK, &mask, nullptr);
+  if (node.run)
+    ::_exit(node.run());
   ::execv(arguments.front(), arguments.data());
   constexpr std::string_view why = "cannot execute the program\n";
   [[maybe_unused]] auto written = ::write(STDERR_FILENO, why.data(), why.size());
@@ -193,6 +195,11 @@ private:
 
   void say(const std::string& sentence) { out_.add(own_mark_, sentence); }
 
+  void announce(const child& x, launch_event event) const {
+    if (options_.on_event && !stopping_)
+      options_.on_event(*x.what, event);
+  }
+
   bool take_signals() {
     sigset_t mine;
     sigemptyset(&mine);
@@ -236,13 +243,14 @@ private:
     auto parent = ::getpid();
     auto pid = ::fork();
     if (pid == 0)
-      become(arguments, write_end.get(), parent, inherited_mask_);
+      become(*x.what, arguments, write_end.get(), parent, inherited_mask_);
     if (pid < 0)
       return false;
     // Both sides, as nobody knows who is first.
     ::setpgid(pid, pid);
     x.pid = pid;
-    x.was_started = true;
+    if (std::exchange(x.was_started, true))
+      announce(x, launch_event::restarted);
     x.output = std::move(read_end);
     say(x.what->name + " started as process " + std::to_string(pid) + '.');
     return true;
@@ -336,6 +344,7 @@ private:
       say(x.what->name + " rejected its configuration or data and will not be restarted.");
     else
       start_later(x, how.text());
+    announce(x, x.over() ? launch_event::ended : launch_event::died);
   }
 
   void stop() {

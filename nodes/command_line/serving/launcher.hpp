@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -16,6 +17,18 @@ struct launched_node {
   std::vector<std::string> command;
   /// Further arguments for the first start only, not for a restart.
   std::vector<std::string> first_arguments = {};
+  /// If set, the forked process calls this instead of executing `command`, and exits with its
+  /// result.
+  std::function<int()> run = {};
+};
+
+/// What can happen to a process between its first start and the launcher's stop.
+enum class launch_event : uint8_t {
+  /// It will be restarted after a delay.
+  died,
+  restarted,
+  /// It will not be restarted.
+  ended
 };
 
 /// What to start, and for how long to wait for what.
@@ -32,6 +45,8 @@ struct launch_options {
   int out = 1;
   /// Whether names have colours.
   bool colours = false;
+  /// Called in addition to the line that is written to `out`. May be empty.
+  std::function<void(const launched_node&, launch_event)> on_event = {};
 };
 
 /// Runs until all processes have ended for good. One that ends with 0 has ended in order and is not

@@ -90,6 +90,7 @@ void serve_node(const cluster_node_options& options, server_host& host) {
   cluster_node_setup setup{options.config, options.id, std::nullopt};
   setup.certificates = options.certificates;
   setup.config_file = options.config_file;
+  setup.is_demo = options.is_demo;
   setup.open_whole_store = std::bind_front(connect_to_store, std::cref(options));
   setup.erase_in_copy = [](const storage::lmdb_options& copy, const storage::store& cluster) {
     return read_erasures(cluster).and_then(

@@ -32,6 +32,9 @@ struct cluster_node_options {
   std::vector<std::filesystem::path> certificates = {};
   /// The file that `config` was read from.
   std::filesystem::path config_file = {};
+  /// Operators may make actors fail and kill the node. No setting or flag leads here: the demo sets
+  /// it in the processes that it forks.
+  bool is_demo = false;
 };
 
 class server_host;
