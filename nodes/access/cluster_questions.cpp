@@ -221,6 +221,13 @@ operator_result<done> cluster_questions::transfer(uint32_t partition, uint32_t n
   return act(transfer_question(partition, node));
 }
 
+operator_result<done> cluster_questions::pin(uint32_t partition, uint32_t node) {
+  Request question;
+  question.mutable_pin()->set_partition(partition);
+  question.mutable_pin()->set_node(node);
+  return act(std::move(question));
+}
+
 operator_result<done> cluster_questions::drop_dead_letter(const std::string& id) {
   Request question;
   question.mutable_partition()->set_drop_dead_letter(id);

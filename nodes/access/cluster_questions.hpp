@@ -125,6 +125,8 @@ public:
   /// Changes of the cluster, checked and recorded.
   operator_result<done> change_node(uint32_t node, cluster::ChangeNode::Wish wish);
   operator_result<done> transfer(uint32_t partition, uint32_t node);
+  /// Unlike `transfer`, it lasts. Node 0 cancels the pin.
+  operator_result<done> pin(uint32_t partition, uint32_t node);
   operator_result<done> drop_dead_letter(const std::string& id);
 
   /// Records something that was done by other means, as sending a message: in the words of this

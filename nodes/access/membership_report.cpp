@@ -6,6 +6,7 @@
 #include "nodes/configuration/host_port.hpp"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 #include <string>
 #include <utility>
@@ -41,6 +42,27 @@ cluster::Trouble missing_link(uint32_t node, uint32_t other) {
                                "node " + std::to_string(std::min(node, other)) + " and node "
                                  + std::to_string(std::max(node, other))
                                  + " are both running, but are not connected");
+}
+
+struct pin_wording {
+  std::string_view name;
+  /// Follows "node 2".
+  std::string_view delay;
+};
+
+pin_wording wording_of(cluster::PinState state) {
+  constexpr std::array<pin_wording, cluster::PinState_ARRAYSIZE> all{
+    {{"held", ""},
+     {"moving", "is waiting to take over"},
+     {"catching-up", "is catching up"},
+     {"unreachable", "is unreachable"},
+     {"leaving", "is stopping or has a slow disk"},
+     {"broken-link", "has a broken link"},
+     {"draining", "is draining"},
+     {"front-only", "has only the front role"}}};
+  // A later release may know more reasons.
+  return cluster::PinState_IsValid(state) ? all.at(static_cast<size_t>(state))
+                                          : pin_wording{"unknown", "cannot lead"};
 }
 
 } // namespace
@@ -299,6 +321,26 @@ partition_summary summary_of(const replicas_of_partition& replicas) {
   return out;
 }
 
+std::string_view name_of(cluster::PinState state) {
+  return wording_of(state).name;
+}
+
+std::string pin_delay_text(uint32_t node, cluster::PinState state) {
+  return state == cluster::PIN_HELD
+           ? std::string{}
+           : ("node " + std::to_string(node) + ' ').append(wording_of(state).delay);
+}
+
+json pin_json(uint32_t node, cluster::PinState state) {
+  if (node == 0)
+    return {};
+  const auto yields = state != cluster::PIN_HELD;
+  return {{"node", node},
+          {"state", name_of(state)},
+          {"yielding", yields},
+          {"reason", yields ? json(pin_delay_text(node, state)) : json{}}};
+}
+
 json partitions_json(const replicas_by_partition& partitions) {
   auto out = json::array();
   for (auto& [partition, replicas] : partitions) {
@@ -307,6 +349,7 @@ json partitions_json(const replicas_by_partition& partitions) {
       {"partition", partition},   {"leader", summary.leader == 0 ? json{} : json(summary.leader)},
       {"lag", summary.lag},       {"last_snapshot", summary.last_snapshot},
       {"silent", summary.silent}, {"replicas", json::object()}};
+    entry["pin"] = pin_json(summary.newest.pinned(), summary.newest.pin_state());
     for (auto& [node, x] : replicas)
       entry["replicas"][std::to_string(node)] = to_json(x);
     out.push_back(std::move(entry));

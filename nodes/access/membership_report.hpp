@@ -99,7 +99,17 @@ std::string health_of(const std::vector<cluster::NodeStatus>& nodes,
 nlohmann::json nodes_json(const std::vector<cluster::NodeStatus>& nodes,
                           const cluster::ClusterMap& map);
 
-/// `[{"partition":…,"leader":…,"replicas":{"1":{…},…}},…]`; the leader is null when nobody leads.
+/// The name of a pin's state in JSON and CSV: "held", "broken-link".
+std::string_view name_of(cluster::PinState state);
+
+/// Why the pinned node does not lead, as a clause: "node 2 is draining". Empty if it leads.
+std::string pin_delay_text(uint32_t node, cluster::PinState state);
+
+/// `{"node":2,"state":"draining","yielding":true,"reason":"node 2 is draining"}`; null for node 0.
+nlohmann::json pin_json(uint32_t node, cluster::PinState state);
+
+/// `[{"partition":…,"leader":…,"pin":…,"replicas":{"1":{…},…}},…]`; the leader is null when nobody
+/// leads.
 nlohmann::json partitions_json(const replicas_by_partition& partitions);
 
 /// "drain", "undrain" or "remove".

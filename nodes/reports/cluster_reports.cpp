@@ -116,7 +116,34 @@ void add_node_details(text_table& table, const std::vector<cluster::NodeStatus>&
   }
 }
 
+/// Appends each partition's pin and its state. `table` has a row for each of `partitions`.
+void add_pin_columns(text_table& table, const nodes::replicas_by_partition& partitions) {
+  table.columns.push_back({"Pinned", true});
+  table.columns.push_back({"Pin state"});
+  for (uint32_t i = 0; i < table.rows.size(); ++i) {
+    const auto newest = nodes::summary_of(partitions.at(i)).newest;
+    const auto is_pinned = newest.pinned() != 0;
+    table.rows[i].push_back(is_pinned ? std::to_string(newest.pinned()) : "");
+    table.rows[i].emplace_back(is_pinned ? nodes::name_of(newest.pin_state()) : "");
+  }
+}
+
 } // namespace
+
+std::string pin_notes(const nodes::replicas_by_partition& partitions) {
+  std::string out;
+  for (const auto& [partition, replicas] : partitions) {
+    const auto newest = nodes::summary_of(replicas).newest;
+    if (newest.pinned() == 0)
+      continue;
+    out += fmt::format("Partition {} is pinned to node {}.", partition, newest.pinned());
+    if (newest.pin_state() != cluster::PIN_HELD)
+      out += " The pin is yielding, because "
+             + nodes::pin_delay_text(newest.pinned(), newest.pin_state()) + '.';
+    out += '\n';
+  }
+  return out;
+}
 
 report nodes_report(nodes::cluster_access& access, const std::vector<cluster::NodeStatus>& asked) {
   const auto found = nodes::with_cut_off_nodes(access, asked);
@@ -166,7 +193,10 @@ report partitions_report(const nodes::cluster_access& access,
                           std::to_string(summary.last_snapshot),
                           std::to_string(newest.log_bytes() >> 10) + " KiB", each});
   }
-  return report{std::move(data), std::move(table)};
+  // The text has no room for two more columns, which are empty in most rows.
+  auto wide = table;
+  add_pin_columns(wide, partitions);
+  return report{std::move(data), std::move(table), {}, pin_notes(partitions), to_csv(wide)};
 }
 
 } // namespace touchline::reports

@@ -1,9 +1,10 @@
-// nodes, partitions, transfer, drain, undrain, join, remove, compact.
+// nodes, partitions, drain, undrain, join, remove, compact.
 #include "nodes/access/compaction.hpp"
 #include "nodes/access/membership_report.hpp"
 #include "nodes/reports/cluster_reports.hpp"
 #include "nodes/reports/time_report.hpp"
 #include "nodes/shell/command_families.hpp"
+#include "nodes/shell/pin_family.hpp"
 #include "nodes/shell/session.hpp"
 #include "text/program_name.hpp"
 
@@ -58,21 +59,6 @@ result remove_node(session& with, const invocation& how) {
                 "has been removed. Its replicas are being reassigned to other nodes.");
 }
 
-result transfer(session& with, const invocation& how) {
-  auto partitions = with.access().routes().partitions();
-  if (how.number(0) >= partitions)
-    return tl::unexpected{"The cluster has " + std::to_string(partitions)
-                          + " partitions, numbered from 0."};
-  auto partition = static_cast<uint32_t>(how.number(0));
-  auto done = with.questions().transfer(partition, how.node(1));
-  if (!done)
-    return tl::unexpected{with.explain(done.error())};
-  const auto moved = "Transferring leadership of partition " + std::to_string(partition)
-                     + " to node " + std::to_string(how.node(1)) + ".";
-  return sentence(done->value.note.empty() ? moved : done->value.note,
-                  {{"partition", partition}, {"node", how.node(1)}});
-}
-
 /// A node joins by itself: the shell can only say how.
 result join(session& with, const invocation&) {
   auto map = nodes::read_map(with.access());
@@ -120,11 +106,6 @@ std::string ask_remove(const invocation& how) {
   return "Remove node " + std::to_string(how.node(0)) + " and its replicas from the cluster?";
 }
 
-std::string ask_transfer(const invocation& how) {
-  return "Partition " + how.argument(0) + " will be briefly unavailable. Make node "
-         + std::to_string(how.node(1)) + " its leader?";
-}
-
 } // namespace
 
 std::vector<command> cluster_family() {
@@ -147,7 +128,8 @@ std::vector<command> cluster_family() {
      "List the partitions with their leaders, replicas and lag",
      "Lag is the number of log entries that the slowest reachable replica has yet to apply.\n"
      "Last snapshot is the index up to which the log has been compacted. A partition without a\n"
-     "leader is unavailable: use `nodes` to check that a majority of its voters is up.",
+     "leader is unavailable: use `nodes` to check that a majority of its voters is up.\n"
+     "Pinned partitions are listed below the table, with the reason if a pin is yielding.",
      "partitions",
      nullptr,
      show_partitions},
@@ -160,14 +142,9 @@ std::vector<command> cluster_family() {
      "confirm-time",
      ask_confirm_time,
      confirm_time},
-    {"transfer",
-     {{"PARTITION", word_kind::partition}, node},
-     {},
-     "Transfer leadership of a partition to another node",
-     "The node must hold an up-to-date replica of the partition.",
-     "transfer 3 node-2",
-     ask_transfer,
-     transfer},
+    transfer_command(),
+    pin_command(),
+    unpin_command(),
     {"drain",
      {node},
      {},

@@ -24,8 +24,9 @@ help_contents overview_contents(const command_table& commands) {
       {"nodes", "partitions", "actors", "inspect", "at", "supervisors", "metrics", "tail"}},
      {"Trace messages", {"history", "flows", "flow", "dead-letters", "dead-letters show"}},
      {"Make changes",
-      {"send", "delete", "dead-letters retry", "dead-letters drop", "transfer", "drain", "undrain",
-       "join", "remove", "restart", "passivate", "log-level", "snapshot", "compact"}},
+      {"send", "delete", "dead-letters retry", "dead-letters drop", "pin", "unpin", "transfer",
+       "drain", "undrain", "join", "remove", "restart", "passivate", "log-level", "snapshot",
+       "compact"}},
      {"Use the shell", {"help", "login", "whoami", "exit"}}},
     "`help messages` lists the messages that you can send. `help MESSAGE` lists their fields.\n"};
   application_shell().change_help(out);

@@ -46,6 +46,7 @@ need need_of(const Request& x) {
     case Request::kChange:
     case Request::kFinishUpgrade:
     case Request::kPurge:
+    case Request::kPin:
       return need::act;
     case Request::kPassivate:
       return need::look;
@@ -127,6 +128,10 @@ std::string describe(const Request& x) {
     return "finish upgrade";
   if (x.has_purge())
     return "purge erased data from the nodes' files";
+  if (const auto& pin = x.pin(); x.has_pin())
+    return pin.node() == 0 ? "unpin partition " + std::to_string(pin.partition())
+                           : "pin partition " + std::to_string(pin.partition()) + " to node "
+                               + std::to_string(pin.node());
   if (x.change().max_node() != 0)
     return "resize the cluster to " + std::to_string(x.change().max_node());
   if (x.has_change())

@@ -2,6 +2,7 @@
 
 #include "messages/runtime/revision.hpp"
 #include "nodes/cluster/health/troubles.hpp"
+#include "nodes/cluster/membership/leader_pins.hpp"
 #include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/cluster/membership/zone_placement.hpp"
 
@@ -42,8 +43,11 @@ std::vector<uint32_t> choose(const ClusterMap& map, const Placement& now, size_t
                              const std::vector<uint32_t>& active,
                              const std::vector<uint32_t>& draining, load& replicas) {
   std::vector<uint32_t> chosen;
+  const auto pinned = pinned_leader(map, now);
+  if (pinned != 0)
+    chosen.push_back(pinned);
   for (auto id : now.node())
-    if (is_candidate(map, id, ACTIVE) && chosen.size() < wanted)
+    if (id != pinned && is_candidate(map, id, ACTIVE) && chosen.size() < wanted)
       chosen.push_back(id);
   for (const auto* pool : {&active, &draining})
     while (chosen.size() < wanted) {
@@ -64,9 +68,9 @@ std::vector<uint32_t> choose(const ClusterMap& map, const Placement& now, size_t
   return chosen;
 }
 
-/// Moves replicas from nodes that have two more than another one.
-void even_out(std::vector<std::vector<uint32_t>>& chosen, const std::vector<uint32_t>& active,
-              load& replicas) {
+/// Moves replicas from nodes that have two more than another one, unless they are pinned there.
+void even_out(const ClusterMap& map, std::vector<std::vector<uint32_t>>& chosen,
+              const std::vector<uint32_t>& active, load& replicas) {
   if (active.empty())
     return;
   auto by_load = [&](uint32_t id) { return std::pair{replicas[id], id}; };
@@ -77,7 +81,8 @@ void even_out(std::vector<std::vector<uint32_t>>& chosen, const std::vector<uint
     if (replicas[most] - replicas[least] < 2)
       return;
     auto from = std::ranges::find_if(chosen, [&](auto& nodes) {
-      return std::ranges::find(nodes, most) != nodes.end()
+      return pinned_node(map, static_cast<uint32_t>(&nodes - chosen.data())) != most
+             && std::ranges::find(nodes, most) != nodes.end()
              && std::ranges::find(nodes, least) == nodes.end();
     });
     if (from == chosen.end())
@@ -335,13 +340,17 @@ void place(ClusterMap& map) {
     load replicas;
     for (const auto& now : map.placement())
       chosen.push_back(choose(map, now, wanted, active, draining, replicas));
-    even_out(chosen, active, replicas);
+    even_out(map, chosen, active, replicas);
   } else {
     chosen = spread_over_zones(map, wanted);
   }
   choose_leaders(map, chosen);
   for (size_t i = 0; i < chosen.size(); ++i) {
     auto& placement = *map.mutable_placement(static_cast<int>(i));
+    if (!find_node(map, placement.pinned()))
+      placement.clear_pinned();
+    // After the balancing, so that a pin displaces no other partition's leader.
+    std::ranges::rotate(chosen[i], std::ranges::find(chosen[i], pinned_leader(map, placement)));
     placement.clear_node();
     for (auto id : chosen[i])
       placement.add_node(id);

@@ -50,7 +50,8 @@ tl::expected<ClusterMap, refusal> with_max_node(const ClusterMap& map, uint32_t 
 /// Decides where replicas should be: on as many nodes as wanted and there are, moved as little as
 /// possible, spread evenly; leaders spread evenly over them. Draining nodes keep a replica only
 /// while there are too few others, and lead nothing then. With zones, see `spread_over_zones`;
-/// leaders are then in the leader zone if it has an active node.
+/// leaders are then in the leader zone if it has an active node. A pinned partition has a replica
+/// on its `pinned_leader`, which comes first. Pins to removed nodes are cancelled.
 void place(ClusterMap& map);
 
 /// Zones need a finished upgrade, because a controller of 0.2.0 would place replicas without them.

@@ -106,6 +106,7 @@ void node_actor::tick() {
   answer_wishes();
   settle_rivalries();
   watch_links();
+  watch_pins();
   if (directory_.compare_content(map_.replicas()))
     stand_apart();
   directory_.look_around(map_, [this](uint32_t partition) { return leaders_[partition].node; });

@@ -165,6 +165,12 @@ private:
   void stand_apart();
   void dissolve_superfluous();
 
+  // -- node_pins.cpp ------------------------------------------------------------------------------
+
+  place_replicas placement_of(uint32_t partition) const;
+  pin_obstacles find_pin_obstacles() const;
+  void watch_pins();
+
   // -- node_queries.cpp ---------------------------------------------------------------------------
 
   bool is_for_desk(const serve_request& x) const;
@@ -210,6 +216,8 @@ private:
   std::map<uint32_t, catch_up> catch_ups_;
   bool has_caught_up_ = false;
   ClusterMap map_;
+  /// As the replicas were last told.
+  pin_obstacles pin_obstacles_;
   /// A cluster that is being born: its first rows are on their way to the disk.
   struct founding {
     ClusterMap map;

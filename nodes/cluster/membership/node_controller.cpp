@@ -2,6 +2,7 @@
 #include "nodes/cluster/membership/node_actor.hpp"
 
 #include "nodes/cluster/admin/failed_reply.hpp"
+#include "nodes/cluster/membership/leader_pins.hpp"
 #include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/cluster/membership/schema.hpp"
 
@@ -44,10 +45,13 @@ caf::result<Reply> node_actor::to_controller(const Request& x) {
       return change_map(with_purge(map_, x.purge(), environment_->time->now_ms()));
     if (x.change().max_node() != 0)
       return change_map(with_max_node(map_, x.change().max_node()));
+    const auto is_there = [this](const Node& node) {
+      return node.id() == environment_->self.id() || !is_gone(node.id(), node.incarnation());
+    };
     if (x.has_change())
-      return change_map(with_wish(map_, x.change(), [this](const Node& node) {
-        return node.id() == environment_->self.id() || !is_gone(node.id(), node.incarnation());
-      }));
+      return change_map(with_wish(map_, x.change(), is_there));
+    if (x.has_pin())
+      return change_map(with_pin(map_, x.pin(), is_there));
     const auto& node = x.join().node();
     const auto* known = find_node(map_, node.id());
     return change_map(with_node(map_, node, known && is_gone(node.id(), known->incarnation())));

@@ -111,9 +111,9 @@ void node_actor::act_by_map() {
     if (node.id() < self.id() || (has_moved && node.id() != self.id()))
       others.push_back({node.id(), node.host(), static_cast<uint16_t>(node.port())});
   connect_to(std::move(others));
-  const auto layout = zones_in_use(map_);
+  pin_obstacles_ = find_pin_obstacles();
   for (auto& [partition, replica] : environment_->replicas->all())
-    send(replica, place_replicas{servers_of(map_, partition), layout});
+    send(replica, placement_of(partition));
 }
 
 void node_actor::connect_to(std::vector<node_address> others) {

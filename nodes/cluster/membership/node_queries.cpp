@@ -87,6 +87,7 @@ caf::result<Reply> node_actor::serve(const serve_request& x) {
     case Request::kChange:
     case Request::kFinishUpgrade:
     case Request::kPurge:
+    case Request::kPin:
       return to_controller(x.body);
     default:
       return failed(UNSUPPORTED, "This node's version does not support the request.");

@@ -31,7 +31,7 @@ void node_actor::start_replica(uint32_t partition) {
   actors::watch(replica, "replica of partition " + std::to_string(partition),
                 environment_->failure);
   environment_->replicas->set(partition, replica);
-  send(replica, place_replicas{servers_of(map_, partition), zones_in_use(map_)});
+  send(replica, placement_of(partition));
 }
 
 void node_actor::replica_said(const replica_news& x) {

@@ -1,5 +1,6 @@
 #include "nodes/cluster/membership/zone_placement.hpp"
 
+#include "nodes/cluster/membership/leader_pins.hpp"
 #include "nodes/cluster/membership/min_cost_flow.hpp"
 
 #include <algorithm>
@@ -15,8 +16,9 @@ namespace {
 constexpr int64_t move_cost = 1;
 constexpr int64_t load_cost = int64_t{1} << 10;
 constexpr int64_t outside_leader_zone_cost = int64_t{1} << 20;
-constexpr int64_t shared_zone_cost = int64_t{1} << 30;
-constexpr int64_t draining_cost = int64_t{1} << 40;
+constexpr int64_t unpinned_cost = int64_t{1} << 30;
+constexpr int64_t shared_zone_cost = int64_t{1} << 40;
+constexpr int64_t draining_cost = int64_t{1} << 50;
 
 struct host_vertex {
   uint32_t node = 0;
@@ -84,14 +86,17 @@ std::vector<std::vector<uint32_t>> spread_over_zones(const ClusterMap& map, size
   std::vector<replica_edge> replicas;
   for (const auto& current : map.placement()) {
     const auto partition = flow.add_vertex();
+    const auto pinned = pinned_leader(map, current);
     for (const auto& zone : zones) {
       const auto vertex = flow.add_vertex();
       flow.add_edge({partition, vertex, zone.hosts.size(),
                      zone.can_lead ? 0 : outside_leader_zone_cost, shared_zone_cost});
       for (const auto& host : zone.hosts) {
         const auto stays = std::ranges::count(current.node(), host.node) > 0;
-        replicas.push_back({chosen.size(), host.node,
-                            flow.add_edge({vertex, host.vertex, 1, stays ? 0 : move_cost})});
+        const auto cost
+          = (stays ? 0 : move_cost) + (pinned == 0 || pinned == host.node ? 0 : unpinned_cost);
+        replicas.push_back(
+          {chosen.size(), host.node, flow.add_edge({vertex, host.vertex, 1, cost})});
       }
     }
     for (size_t i = 0; i < wanted; ++i)

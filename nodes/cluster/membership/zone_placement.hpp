@@ -19,9 +19,9 @@ zone_layout declared_zones(const ClusterMap& map);
 std::string agreed_leader_zone(const ClusterMap& map);
 
 /// For each partition, the `wanted` nodes that should hold it. In order of priority: draining nodes
-/// hold as little as possible, a partition is spread evenly over the zones, the leader zone gets
-/// as many replicas as that allows, the nodes hold equal numbers of replicas, and as few replicas
-/// as possible move.
+/// hold as little as possible, a partition is spread evenly over the zones, a pinned partition has
+/// a replica on its node, the leader zone gets as many replicas as that allows, the nodes hold
+/// equal numbers of replicas, and as few replicas as possible move.
 std::vector<std::vector<uint32_t>> spread_over_zones(const ClusterMap& map, size_t wanted);
 
 } // namespace touchline::cluster

@@ -30,6 +30,7 @@ void link_map::hear(uint32_t node, const News& news, int64_t now_ms) {
   auto& peer = at->second;
   const auto& links = news.links();
   peer.accepts_relays = true;
+  peer.has_broken_link = links.has_broken();
   const auto before = std::exchange(peer.relayable, {});
   for (const auto other : links.relayable())
     peer.relayable[other] = before.contains(other) ? before.at(other) : now_ms;
@@ -39,6 +40,7 @@ void link_map::hear(uint32_t node, const News& news, int64_t now_ms) {
 
 void link_map::introduce(News& news) const {
   auto& links = *news.mutable_links();
+  links.set_has_broken(has_broken_);
   for (const auto& [node, peer] : connections_) {
     (peer.via == 0 ? links.mutable_direct() : links.mutable_relayed())->Add(node);
     if (can_relay_to(node))
@@ -58,6 +60,7 @@ std::vector<relayed_node> link_map::look(std::span<const uint32_t> nodes, int64_
     if (const auto via = next_relay(node, now_ms))
       calls.push_back({node, *via});
   }
+  has_broken_ = !broken(now_ms).empty();
   return calls;
 }
 
@@ -89,6 +92,14 @@ std::vector<relayed_node> link_map::broken(int64_t now_ms) const {
     if (now_ms - since_ms >= broken_link_ms)
       out.push_back({node, relay_of(node)});
   return out;
+}
+
+bool link_map::has_broken_link(uint32_t node, int64_t now_ms) const {
+  if (node == self_)
+    return has_broken_;
+  const auto peer = connections_.find(node);
+  return (peer != connections_.end() && peer->second.has_broken_link)
+         || std::ranges::count(broken(now_ms), node, &relayed_node::node) > 0;
 }
 
 bool link_map::is_direct(uint32_t node) const {

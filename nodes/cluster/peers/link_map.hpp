@@ -57,6 +57,9 @@ public:
   /// The nodes that are known to be running, but whose link is broken.
   std::vector<relayed_node> broken(int64_t now_ms) const;
 
+  /// Whether a node, which may be this one, is known to be at one end of a broken link.
+  bool has_broken_link(uint32_t node, int64_t now_ms) const;
+
   bool is_direct(uint32_t node) const;
   /// Whether this node can open a relayed connection to that one for somebody else.
   bool can_relay_to(uint32_t node) const;
@@ -67,6 +70,7 @@ private:
   struct connection {
     uint32_t via = 0;
     bool accepts_relays = false;
+    bool has_broken_link = false;
     /// The nodes to which it can relay, and since when.
     std::map<uint32_t, int64_t> relayable = {};
     /// All nodes that it is connected to.
@@ -86,6 +90,8 @@ private:
   std::map<uint32_t, attempts> attempts_;
   /// Since when running nodes have had no direct connection.
   std::map<uint32_t, int64_t> unlinked_ms_;
+  /// Whether the last `look` found a broken link.
+  bool has_broken_ = false;
 };
 
 /// Reports that the link between two running nodes is broken. `via` relays it, unless it is 0.

@@ -96,6 +96,29 @@ std::optional<member_step> remove_replaced(const group_view& group) {
   return remove_member(group, leaves);
 }
 
+bool has_obstacle(const group_view& group, consensus::server_id id) {
+  return group.pin.obstacles.contains(consensus::node_of(id));
+}
+
+bool is_responding_voter(const group_view& group, consensus::server_id id) {
+  const auto at = std::ranges::find(group.members, id, &consensus::server::id);
+  return at != group.members.end() && at->role == server_role::voter && responds(group, id);
+}
+
+/// Leads while a pin yields. The leader stays unless another voter is better, so that leadership
+/// does not go round when every node has a broken link.
+consensus::server_id stand_in_for_pin(const group_view& group) {
+  const auto merit = [&group](consensus::server_id id) {
+    return std::pair{!has_obstacle(group, id),
+                     group.layout.is_in_leader_zone(consensus::node_of(id))};
+  };
+  auto best = group.self;
+  for (const auto id : group.wanted)
+    if (!has_obstacle(group, id) && is_responding_voter(group, id) && merit(id) > merit(best))
+      best = id;
+  return best;
+}
+
 } // namespace
 
 bool is_replaced(const std::vector<consensus::server_id>& wanted, consensus::server_id id) {
@@ -128,6 +151,9 @@ std::vector<uint32_t> voter_nodes(const std::vector<consensus::server>& members)
 }
 
 consensus::server_id preferred_leader(const group_view& group) {
+  // The map puts another node first while the pinned one is draining.
+  if (const auto pinned = group.wanted.front(); consensus::node_of(pinned) == group.pin.node)
+    return has_obstacle(group, pinned) ? stand_in_for_pin(group) : pinned;
   const auto found = std::ranges::find_if(group.wanted, [&group](consensus::server_id id) {
     return group.layout.is_in_leader_zone(consensus::node_of(id))
            && (id == group.self || group.is_connected(id));
@@ -137,6 +163,15 @@ consensus::server_id preferred_leader(const group_view& group) {
   return found != group.wanted.end() && group.layout.is_in_leader_zone(consensus::node_of(first))
            ? *found
            : first;
+}
+
+PinState pin_state_of(const group_view& group, bool leads) {
+  if (leads && consensus::node_of(group.self) == group.pin.node)
+    return PIN_HELD;
+  if (const auto at = group.pin.obstacles.find(group.pin.node); at != group.pin.obstacles.end())
+    return at->second;
+  return group.wanted.empty() || is_responding_voter(group, group.wanted.front()) ? PIN_MOVING
+                                                                                  : PIN_CATCHING_UP;
 }
 
 consensus::server_id successor_in(const group_view& group, uint32_t node) {

@@ -3,6 +3,7 @@
 // majority of the remaining voters responds. Knows no actor.
 #pragma once
 
+#include "nodes/cluster/replicas/leader_pin.hpp"
 #include "nodes/cluster/replicas/zone_layout.hpp"
 #include "nodes/consensus/types.hpp"
 
@@ -27,6 +28,7 @@ struct group_view {
   zone_layout layout = {};
   /// The nodes that are connected but do not keep up with the log.
   std::vector<uint32_t> behind = {};
+  leader_pin pin = {};
 };
 
 enum class member_move : uint8_t {
@@ -57,8 +59,12 @@ bool is_replaced(const std::vector<consensus::server_id>& wanted, consensus::ser
 /// The nodes of those members that vote.
 std::vector<uint32_t> voter_nodes(const std::vector<consensus::server>& members);
 
-/// The first wanted server or, while that is away, another one in the leader zone.
+/// The first wanted server or, while that is away, another one in the leader zone. While a pin
+/// yields, a voter that has no obstacle itself.
 consensus::server_id preferred_leader(const group_view& group);
+
+/// How a pinned group's pin stands. `leads` says whether `group.self` is its leader.
+PinState pin_state_of(const group_view& group, bool leads);
 
 /// Who takes over from the leader: of the connected voters, on `node` or, with 0, on any, the one
 /// that is furthest, rather one that is wanted. 0 for nobody.

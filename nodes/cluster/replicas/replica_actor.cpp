@@ -102,6 +102,9 @@ caf::behavior replica_actor::make_behavior() {
           [this](place_replicas& x) {
             wanted_ = std::move(x.wanted);
             layout_ = std::move(x.layout);
+            if (x.pin.node != pin_.node)
+              is_pin_new_ = leading_ && x.pin.node != 0;
+            pin_ = std::move(x.pin);
           },
           [this](hand_over x) { return hand_leadership(x.node); },
           [this](abdicate) { abdicate_now(); },
@@ -354,7 +357,7 @@ void replica_actor::notice_role() {
                                                        std::memory_order_relaxed);
   auto leads = core_->role() == consensus::member_role::leader;
   if (leading_ && (!leads || core_->term() != leading_term_)) {
-    leading_ = runs_entities_ = false;
+    leading_ = runs_entities_ = is_pin_new_ = false;
     drop_queue();
     own_entries_.clear();
     own_committed_.clear();
@@ -1172,13 +1175,15 @@ group_view replica_actor::view() const {
           [this](consensus::server_id id) { return core_->catch_up_of(id); },
           [this](consensus::server_id id) { return core_->match_index(id); },
           layout_,
-          lag_.behind()};
+          lag_.behind(),
+          pin_};
 }
 
 /// A preferred leader that has caught up for a while takes over.
 void replica_actor::prefer_leader() {
   auto preferred = preferred_leader(view());
   auto time = environment_->time->steady_ms();
+  is_pin_new_ = is_pin_new_ && preferred != environment_->self;
   // Who copies the content from this leader would have to begin anew, and whoever has written
   // nothing since it leads may have a disk that hangs.
   if (preferred == environment_->self || offered_entry() > 0
@@ -1190,7 +1195,8 @@ void replica_actor::prefer_leader() {
     return;
   }
   // The wait is for a node that has come back and may go again; a new cluster has none.
-  if (time >= new_until_ms_ && time - preferred_seen_ms_ < options_.balance_ms)
+  if (!std::exchange(is_pin_new_, false) && time >= new_until_ms_
+      && time - preferred_seen_ms_ < options_.balance_ms)
     return;
   preferred_seen_ms_ = time;
   hand_leadership(consensus::node_of(preferred));
@@ -1227,6 +1233,10 @@ ReplicaStatus replica_actor::status() const {
   out.set_log_bytes(log_.bytes());
   out.set_installing(transfer_.is_fetching() || transfer_.is_unpacking());
   out.set_role("stopped");
+  if (pin_.node != 0) {
+    out.set_pinned(pin_.node);
+    out.set_pin_state(core_ ? pin_state_of(view(), leading_) : PIN_CATCHING_UP);
+  }
   if (!core_)
     return out;
   constexpr std::array roles{"follower", "candidate", "leader"};

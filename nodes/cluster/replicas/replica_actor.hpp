@@ -362,6 +362,9 @@ private:
 
   std::vector<consensus::server_id> wanted_;
   zone_layout layout_;
+  leader_pin pin_;
+  /// The pin is new, so its node takes over without the usual wait.
+  bool is_pin_new_ = false;
   /// Until then the next step towards them is expected at any moment.
   int64_t hurried_until_ms_ = 0;
   int64_t preferred_seen_ms_ = 0;

@@ -3,6 +3,7 @@
 
 #include "messages/runtime/error.hpp"
 #include "nodes/cluster/cluster.pb.h"
+#include "nodes/cluster/replicas/leader_pin.hpp"
 #include "nodes/cluster/replicas/proposal_group.hpp"
 #include "nodes/cluster/replicas/zone_layout.hpp"
 #include "nodes/consensus/core.hpp"
@@ -82,6 +83,7 @@ struct stand_now {
 struct place_replicas {
   std::vector<consensus::server_id> wanted;
   zone_layout layout = {};
+  leader_pin pin = {};
 };
 
 /// Hand leadership to the replica on `node`, or, with 0, to whichever is furthest. Answered with

@@ -29,6 +29,28 @@ void add_resize(CLI::App& nodes, arguments& args, chosen_command& chosen) {
     cluster_file::connect_by_default);
 }
 
+void add_pin_commands(CLI::App& partitions, arguments& args, chosen_command& chosen) {
+  auto* transfer
+    = partitions.add_subcommand("transfer", "Transfer leadership of a partition to another node");
+  transfer->footer("The partition stays pinned to the node until you run `partitions unpin`. "
+                   "Another node leads while that one is down, draining or slow, or has a broken "
+                   "link.");
+  auto* unpin = partitions.add_subcommand("unpin", "Cancel a transfer or a pin");
+  for (auto* command : {transfer, unpin})
+    command->add_option("PARTITION", args.partition, "Partition number, starting at 0")->required();
+  transfer->add_option("NODE", args.node, "ID of the new leader")->required();
+  on_chosen(
+    *transfer, args, chosen,
+    [&args](const common_options& options) {
+      return transfer_partition(options, args.partition, args.node);
+    },
+    cluster_file::connect_by_default);
+  on_chosen(
+    *unpin, args, chosen,
+    [&args](const common_options& options) { return unpin_partition(options, args.partition); },
+    cluster_file::connect_by_default);
+}
+
 } // namespace
 
 void add_membership_commands(CLI::App& app, arguments& args, chosen_command& chosen) {
@@ -67,16 +89,7 @@ void add_membership_commands(CLI::App& app, arguments& args, chosen_command& cho
   auto* partitions
     = app.add_subcommand("partitions", "List partitions with their leaders and replicas");
   partitions->require_subcommand(0, 1);
-  auto* transfer
-    = partitions->add_subcommand("transfer", "Transfer leadership of a partition to another node");
-  transfer->add_option("PARTITION", args.partition, "Partition number, starting at 0")->required();
-  transfer->add_option("NODE", args.node, "ID of the new leader")->required();
-  on_chosen(
-    *transfer, args, chosen,
-    [&args](const common_options& options) {
-      return transfer_partition(options, args.partition, args.node);
-    },
-    cluster_file::connect_by_default);
+  add_pin_commands(*partitions, args, chosen);
   add_report_output(*partitions, args);
   add_common(*partitions, args);
   partitions->callback([partitions, &args, &chosen] {

@@ -8,10 +8,13 @@
 #include "nodes/cluster/health/troubles.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/map_revisions.hpp"
+#include "nodes/command_line/chosen_cluster.hpp"
 #include "nodes/command_line/commands/printed_report.hpp"
 #include "nodes/command_line/standard_output.hpp"
 #include "nodes/reports/cluster_reports.hpp"
+#include "nodes/reports/pin_reports.hpp"
 #include "nodes/reports/time_report.hpp"
+#include "text/program_name.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -28,8 +31,7 @@ tl::expected<std::unique_ptr<cluster_access>, std::string> connect(const common_
   if (!options.connect && options.config.cluster)
     return tl::unexpected{std::string{no_local_node}};
   if (!options.connect)
-    return tl::unexpected{std::string{"This command needs a running cluster. Use --connect "
-                                      "HOST:PORT with the address of one of its nodes."}};
+    return tl::unexpected{no_cluster_found()};
   auto access = connect_for_command(options);
   if (!access)
     return tl::unexpected{access.error().text};
@@ -119,6 +121,16 @@ int confirm_finished_upgrade(league_access& access, const std::string& result) {
   return print_result(result);
 }
 
+int change_pin(const common_options& options,
+               const std::function<reports::report_result(reports::pin_commands&)>& change) {
+  auto access = connect(options);
+  if (!access)
+    return fail(access.error());
+  cluster_questions questions{**access, user_and_host()};
+  reports::pin_commands pins{**access, questions, program_name() + " partitions unpin"};
+  return print_report(change(pins), options.format);
+}
+
 } // namespace
 
 int print_nodes(const common_options& options) {
@@ -157,7 +169,7 @@ int print_partitions(const common_options& options) {
     }
     std::cout << std::setw(9) << partition << std::setw(6) << term << line.str() << '\n';
   }
-  return print_result({});
+  return print_result(reports::pin_notes(partitions));
 }
 
 int change_node(const common_options& options, cluster::ChangeNode::Wish wish, uint32_t node) {
@@ -228,16 +240,11 @@ int finish_upgrade(const common_options& options) {
 }
 
 int transfer_partition(const common_options& options, uint32_t partition, uint32_t node) {
-  auto access = connect(options);
-  if (!access)
-    return fail(access.error());
-  if (partition >= (*access)->routes().partitions())
-    return fail("The cluster has " + std::to_string((*access)->routes().partitions())
-                + " partitions, numbered from 0.");
-  auto reply = (*access)->ask_partition(partition, transfer_question(partition, node));
-  if (reply && !reply->text().empty())
-    std::cout << reply->text() << '\n' << std::flush;
-  return reply ? 0 : fail(reply.error().text);
+  return change_pin(options, [=](auto& pins) { return pins.transfer(partition, node); });
+}
+
+int unpin_partition(const common_options& options, uint32_t partition) {
+  return change_pin(options, [=](auto& pins) { return pins.unpin(partition); });
 }
 
 } // namespace touchline::nodes

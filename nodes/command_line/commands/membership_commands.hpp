@@ -28,7 +28,10 @@ int resize_nodes(const common_options& options, uint32_t count, std::chrono::sec
 /// Switches on what is new, when all nodes know it.
 int finish_upgrade(const common_options& options);
 
-/// Hands the leadership of a partition to a node.
+/// Makes a node the leader of a partition, and pins it there if the cluster can.
 int transfer_partition(const common_options& options, uint32_t partition, uint32_t node);
+
+/// Cancels a partition's pin.
+int unpin_partition(const common_options& options, uint32_t partition);
 
 } // namespace touchline::nodes

@@ -280,6 +280,7 @@ BOOST_AUTO_TEST_CASE(leadership_and_drained_nodes_go_where_they_are_told) {
   BOOST_TEST(cluster->leader(2) == leader);
   run_json(transfer + " --yes");
   BOOST_TEST(eventually([&] { return cluster->leader(2) == other; }));
+  BOOST_TEST(run_json("unpin 2")["node"] == other);
   auto state_of_3 = [&] {
     auto found = cluster->ask_json({"nodes"});
     for (auto& x : found["nodes"])

@@ -6,9 +6,6 @@
 
 #include <sys/stat.h>
 
-#include <chrono>
-#include <thread>
-
 using namespace touchline::testing;
 
 namespace {
@@ -144,10 +141,6 @@ BOOST_AUTO_TEST_CASE(a_node_that_dies_under_the_shell_is_named_and_another_one_t
 
 BOOST_AUTO_TEST_CASE(what_cannot_be_undone_asks_first) {
   operators_desk desk;
-  // For `balance_ms` after a cluster is founded, a partition returns to its preferred leader at
-  // once, so the transfer could not be seen. Nothing reports the end of that time.
-  constexpr std::chrono::seconds founding{2};
-  std::this_thread::sleep_for(founding);
   auto shell = desk.sit_down();
   shell.wait_for("/node-");
   auto leader = desk.cluster().leader(1);
@@ -158,7 +151,7 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_undone_asks_first) {
   shell.wait_for(prompt);
   BOOST_TEST(desk.cluster().leader(1) == leader);
   shell.enter_line(line, "its leader? [y/N]");
-  shell.enter_line("y", "Transferring leadership of partition 1 to node");
+  shell.enter_line("y", "until you run `unpin 1`");
   shell.wait_for(prompt);
   BOOST_TEST(eventually([&] { return desk.cluster().leader(1) == other; }));
   shell.type(ctrl_d);

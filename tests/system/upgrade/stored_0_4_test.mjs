@@ -78,7 +78,11 @@ test('three killed, encrypted nodes go on, before and after the upgrade is finis
   assert.equal(JSON.parse(await run('send team.get league=sunday.1 team=last-one')).name, 'Last One');
   await run('send team.create --id late league=sunday.1 name=Late');
   await run('shell -c effects');
+  await assert.rejects(cluster.run('', 'shell', '-c', 'pin team/sunday/late 2'), /upgrade is not finished/u);
+  assert.match(await run('partitions transfer 1 2'), /This will not last/u);
+  assert.doesNotMatch(await run('partitions'), /pinned/u);
   await run('upgrade finish');
+  assert.match(await run('partitions transfer 1 2'), /stays pinned/u);
   for (const id of ids) cluster.kill(id);
   await Promise.all(ids.map(id => once(cluster.nodes.get(id), 'exit')));
 

@@ -1,0 +1,36 @@
+// Pins: the leaders that operators have chosen, as data in the cluster map (ADR 135). Pure.
+#pragma once
+
+#include "messages/runtime/error.hpp"
+#include "nodes/cluster/cluster.pb.h"
+
+#include <tl/expected.hpp>
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+
+namespace touchline::cluster {
+
+/// The node that a partition is pinned to, even while the pin yields; 0 for none.
+uint32_t pinned_node(const ClusterMap& map, uint32_t partition);
+
+/// The node that must hold a replica and come first in `placement`. 0 if there is no pin, or its
+/// node is draining or holds no partitions.
+uint32_t pinned_leader(const ClusterMap& map, const Placement& placement);
+
+/// Whether more than one node holds partitions.
+bool has_choice_of_leaders(const ClusterMap& map);
+
+/// Why this cluster cannot pin anything: it has one node, or an unfinished upgrade.
+std::optional<refusal> check_pins_possible(const ClusterMap& map);
+
+/// NOT_FOUND if the cluster has no such partition.
+std::optional<refusal> check_partition(const ClusterMap& map, uint32_t partition);
+
+/// The map with a pin set or cancelled; unchanged if it was so before. Setting one changes no other
+/// partition, and needs an active node that `is_reachable`.
+tl::expected<ClusterMap, refusal> with_pin(ClusterMap map, const PinPartition& pin,
+                                           const std::function<bool(const Node&)>& is_reachable);
+
+} // namespace touchline::cluster
