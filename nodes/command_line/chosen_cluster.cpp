@@ -20,11 +20,10 @@ namespace touchline::nodes {
 namespace {
 
 /// Other variables, such as the log level, apply to whichever configuration is read.
-bool names_where_to_work(const arguments& args) {
+bool environment_says_where_to_work() {
   auto variables = settings_environment::of_process();
-  return !args.config_file.empty() || !args.connect.empty() || !args.data_directory.empty()
-         || args.accept_loss || !file_in_environment().empty()
-         || variables.find("touchline.data-directory") || variables.has_section("cluster");
+  return !file_in_environment().empty() || variables.find("touchline.data-directory")
+         || variables.has_section("cluster");
 }
 
 /// A server that was killed leaves its address behind, but not its lock.
@@ -53,8 +52,8 @@ std::string config_options(const std::vector<std::filesystem::path>& files) {
 
 } // namespace
 
-tl::expected<std::filesystem::path, std::string> choose_launched_cluster(const arguments& args) {
-  if (names_where_to_work(args))
+tl::expected<std::filesystem::path, std::string> choose_launched_cluster() {
+  if (environment_says_where_to_work())
     return std::filesystem::path{};
   const auto files = find_launched_clusters();
   if (files.empty())

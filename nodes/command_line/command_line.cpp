@@ -73,8 +73,8 @@ std::string why_not_local(const configuration& config) {
 /// The configuration to read; empty for none.
 tl::expected<std::filesystem::path, std::string> configuration_for(const arguments& args,
                                                                    cluster_file use) {
-  if (use != cluster_file::settings_only)
-    if (auto launched = choose_launched_cluster(args); !launched || !launched->empty())
+  if (use != cluster_file::settings_only && !says_where_to_work(args))
+    if (auto launched = choose_launched_cluster(); !launched || !launched->empty())
       return launched;
   if (use == cluster_file::connect_by_default && args.config_file.empty() && args.connect.empty()
       && args.data_directory.empty() && !find_door({}))
@@ -125,6 +125,11 @@ void add_token(CLI::App& command, arguments& args) {
   command.add_option("--token-file", args.token_file,
                      "Act as the account whose access token is in this file (default: the token in "
                      "TOUCHLINE_TOKEN, otherwise the local operator or the client certificate)");
+}
+
+bool says_where_to_work(const arguments& args) {
+  return !args.config_file.empty() || !args.connect.empty() || !args.data_directory.empty()
+         || args.accept_loss;
 }
 
 std::optional<common_options> resolve(const arguments& args, cluster_file use) {

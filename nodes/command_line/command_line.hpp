@@ -62,6 +62,9 @@ enum class cluster_file : uint8_t {
   settings_only
 };
 
+/// Whether an option names the configuration, the cluster or the data to work on.
+bool says_where_to_work(const arguments& args);
+
 /// The shared options, or nothing after a sentence on standard error.
 std::optional<common_options> resolve(const arguments& args,
                                       cluster_file use = cluster_file::connect);

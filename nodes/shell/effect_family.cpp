@@ -4,11 +4,11 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/records/message_json.hpp"
-#include "nodes/shell/audited_message.hpp"
-#include "nodes/shell/batch.hpp"
+#include "nodes/shell/batches/audited_message.hpp"
+#include "nodes/shell/batches/batch.hpp"
+#include "nodes/shell/batches/workflow_commands.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
-#include "nodes/shell/workflow_commands.hpp"
 #include "text/counted.hpp"
 
 #include <fmt/format.h>

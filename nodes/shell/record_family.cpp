@@ -2,7 +2,7 @@
 #include "nodes/reports/dead_letter_reports.hpp"
 #include "nodes/reports/flow_reports.hpp"
 #include "nodes/reports/history_report.hpp"
-#include "nodes/shell/batch.hpp"
+#include "nodes/shell/batches/batch.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/flow_drawing.hpp"
 #include "nodes/shell/session.hpp"

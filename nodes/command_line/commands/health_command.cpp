@@ -21,7 +21,7 @@ struct health_arguments {
 
 tl::expected<front::front_configuration, std::string> read_own_gateway(std::string path) {
   if (path.empty()) {
-    const auto launched = choose_launched_cluster({});
+    const auto launched = choose_launched_cluster();
     if (!launched)
       return tl::unexpected{launched.error()};
     path = launched->string();

@@ -26,7 +26,7 @@ void choose_directory(common_options& options) {
 int check_upgrade(arguments args, const rehearsal_options& how) {
   if (args.config_file.empty() && args.data_directory.empty() && args.connect.empty()
       && how.backups.empty()) {
-    const auto launched = choose_launched_cluster(args);
+    const auto launched = says_where_to_work(args) ? fs::path{} : choose_launched_cluster();
     if (!launched)
       return fail(launched.error());
     args.config_file = (launched->empty() ? fallback_configuration() : *launched).string();

@@ -1,6 +1,6 @@
 // restart.
 #include "nodes/access/membership_report.hpp"
-#include "nodes/shell/batch.hpp"
+#include "nodes/shell/batches/batch.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/confirmation.hpp"
 #include "nodes/shell/session.hpp"

@@ -1,4 +1,4 @@
-#include "nodes/shell/batch_targets.hpp"
+#include "nodes/shell/batches/batch_targets.hpp"
 
 #include "messages/runtime/address_pattern.hpp"
 #include "messages/runtime/gateway_address.hpp"

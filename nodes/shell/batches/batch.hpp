@@ -1,8 +1,8 @@
 // One action on many targets: a preview, a confirmation, the action and a count.
 #pragma once
 
-#include "nodes/shell/batch_run.hpp"
-#include "nodes/shell/batch_targets.hpp"
+#include "nodes/shell/batches/batch_run.hpp"
+#include "nodes/shell/batches/batch_targets.hpp"
 
 #include <functional>
 #include <string>

@@ -1,4 +1,4 @@
-#include "nodes/shell/batch_run.hpp"
+#include "nodes/shell/batches/batch_run.hpp"
 
 #include "actors/runtime/time/clock.hpp"
 #include "nodes/shell/session.hpp"

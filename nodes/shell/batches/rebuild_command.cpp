@@ -1,7 +1,7 @@
 // rebuild.
 #include "actors/runtime/entities/entity.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "nodes/shell/batch.hpp"
+#include "nodes/shell/batches/batch.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
 #include "nodes/shell/shell_extension.hpp"

@@ -1,4 +1,4 @@
-#include "nodes/shell/batch.hpp"
+#include "nodes/shell/batches/batch.hpp"
 
 #include "nodes/shell/confirmation.hpp"
 #include "nodes/shell/session.hpp"
