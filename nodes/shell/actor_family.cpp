@@ -16,8 +16,6 @@
 
 namespace touchline::shell {
 
-command actors_command();
-
 namespace {
 
 using nlohmann::json;

@@ -38,6 +38,7 @@ command_table all_commands_and(std::vector<command> more);
 command restart_command();
 command rebuild_command();
 command top_command();
+command actors_command();
 command supervisors_command();
 command metrics_command();
 command schedules_command();

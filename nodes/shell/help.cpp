@@ -21,7 +21,7 @@ using nlohmann::json;
 help_contents overview_contents(const command_table& commands) {
   help_contents out{
     {{"Inspect the cluster",
-      {"nodes", "partitions", "actors", "inspect", "at", "supervisors", "metrics", "tail"}},
+      {"top", "nodes", "partitions", "actors", "inspect", "at", "supervisors", "metrics", "tail"}},
      {"Trace messages", {"history", "flows", "flow", "dead-letters", "dead-letters show"}},
      {"Make changes",
       {"send", "delete", "dead-letters retry", "dead-letters drop", "pin", "unpin", "transfer",

@@ -42,8 +42,10 @@ bool is_on_loopback(const ClusterMap& map) {
 std::string wrong_with(const AdminRequest& x) {
   if (x.has_actors())
     return check_pattern(x.actors().pattern());
-  if (x.has_top())
-    return check_top(x.top());
+  if (x.has_top()) {
+    const auto unknown = check_top(x.top());
+    return unknown.empty() ? check_pattern(x.top().pattern()) : unknown;
+  }
   if (x.has_metrics())
     return check_pattern(x.metrics().pattern());
   if (x.has_tail())

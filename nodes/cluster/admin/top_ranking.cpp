@@ -2,7 +2,6 @@
 
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "nodes/cluster/admin/operator_questions.hpp"
 
 #include <algorithm>
 #include <compare>
@@ -184,7 +183,7 @@ std::string check_top(const TopQuery& query) {
   if (!TopQuery::Column_IsValid(query.sort()) || !TopQuery::Grouping_IsValid(query.grouping())
       || !TopQuery::Grouping_IsValid(query.within()))
     return "This node's version does not know that column or grouping.";
-  return check_pattern(query.pattern());
+  return {};
 }
 
 TopSample rank_entities(const TopQuery& query, const partition_loads& loads, uint32_t partitions,

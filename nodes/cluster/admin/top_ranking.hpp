@@ -21,7 +21,7 @@ inline constexpr size_t max_top_groups = 4'096;
 /// The entities in memory, by partition.
 using partition_loads = std::map<uint32_t, actors::load_rows>;
 
-/// What is wrong with a query, as a sentence; empty if nothing is.
+/// A sentence if a newer program asks for an unknown column or grouping; otherwise empty.
 std::string check_top(const TopQuery& query);
 
 /// The sample of one node. Partitions without an entry in `loads` are named as missing.

@@ -2,7 +2,7 @@
 #include "nodes/access/top_report.hpp"
 #include "nodes/cluster/admin/top_ranking.hpp"
 #include "nodes/shell/session.hpp"
-#include "nodes/shell/top_view.hpp"
+#include "nodes/shell/top/top_view.hpp"
 
 #include "messages/runtime/address_pattern.hpp"
 

@@ -4,7 +4,7 @@
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
 #include "nodes/shell/shell_extension.hpp"
-#include "nodes/shell/top_view.hpp"
+#include "nodes/shell/top/top_view.hpp"
 
 #include <chrono>
 

@@ -1,4 +1,4 @@
-#include "nodes/shell/full_screen.hpp"
+#include "nodes/shell/top/full_screen.hpp"
 
 #include "nodes/shell/terminal.hpp"
 

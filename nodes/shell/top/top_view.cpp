@@ -1,4 +1,4 @@
-#include "nodes/shell/top_view.hpp"
+#include "nodes/shell/top/top_view.hpp"
 
 #include <sstream>
 

@@ -4,7 +4,7 @@
 #include "nodes/records/record_json.hpp"
 #include "nodes/reports/state_report.hpp"
 #include "nodes/shell/session.hpp"
-#include "nodes/shell/top_view.hpp"
+#include "nodes/shell/top/top_view.hpp"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "nodes/shell/top_table.hpp"
+#include "nodes/shell/top/top_table.hpp"
 
 #include "nodes/access/top_report.hpp"
 #include "nodes/shell/missing_answers.hpp"

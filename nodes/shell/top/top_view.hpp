@@ -1,8 +1,8 @@
 // The two views of the interactive `top`: the list, and one actor.
 #pragma once
 
-#include "nodes/shell/full_screen.hpp"
-#include "nodes/shell/top_table.hpp"
+#include "nodes/shell/top/full_screen.hpp"
+#include "nodes/shell/top/top_table.hpp"
 
 #include <cstdint>
 #include <optional>
