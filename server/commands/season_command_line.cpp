@@ -146,13 +146,16 @@ void add_undo_import(CLI::App& season, league_arguments& args, chosen_command& c
   });
 }
 
-/// The pyramid's file is also the configuration, unless it describes no cluster and one was started
-/// from this folder.
+/// The pyramid's file is also the configuration, unless it names neither a cluster nor a data
+/// directory, and a cluster was started from this folder.
 tl::expected<std::filesystem::path, std::string> configuration_for_pyramid(
   const league_arguments& args) {
   const std::filesystem::path own{args.pyramid_file};
   if (const auto file = settings_file::read_without_environment(own);
-      says_where_to_work(args) || (file && file->settings().contains("cluster")))
+      says_where_to_work(args)
+      || (file
+          && (file->settings().contains("cluster")
+              || caf::get_if(&file->settings(), "touchline.data-directory"))))
     return own;
   return choose_launched_cluster().map(
     [&own](const std::filesystem::path& launched) { return launched.empty() ? own : launched; });

@@ -90,7 +90,9 @@ test('options, variables and a running server come first', async context => {
   assert.equal(await clusterOf('', { env: { TOUCHLINE_PARTITIONS: '12' } }), 'first');
   await run('season simulate --teams 4 --data-dir named');
   await run('season simulate --teams 4', { env: { TOUCHLINE_DATA_DIRECTORY: 'variable' } });
-  assert.ok(['named', 'variable'].every(x => existsSync(path.join(cwd, x, 'data.mdb'))));
+  writeFileSync(path.join(cwd, 'own.conf'), `touchline { data-directory = "own" }\n${pyramid}`);
+  await run('season simulate --pyramid own.conf');
+  assert.ok(['named', 'variable', 'own'].every(x => existsSync(path.join(cwd, x, 'data.mdb'))));
 
   const [port] = await freePorts(1, 1);
   const server = await start(`front --listen 127.0.0.1:${port}`, 'shell -c whoami --data-dir touchline-data');
