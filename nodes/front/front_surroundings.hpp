@@ -45,6 +45,8 @@ struct front_surroundings {
   std::shared_ptr<const nodes::view_place> views = {};
   /// Where the gateway's actor registers; null without a node.
   cluster::gateway_link* link = nullptr;
+  /// The node is one of `demo --cluster`, so the gateway has the routes that inject faults.
+  bool is_demo = false;
 
   bool is_held_back() const { return may_serve && !may_serve(); }
 };

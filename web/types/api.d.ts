@@ -443,6 +443,12 @@ declare namespace Api {
             last_snapshot: number;
             leader: number | null;
             partition: number;
+            pin: {
+                node: number;
+                reason: string | null;
+                state: string;
+                yielding: boolean;
+            } | null;
             replicas: {
                 [key: string]: {
                     applied_index: number;
@@ -488,12 +494,18 @@ declare namespace Api {
         }[];
     };
     type ClusterSupervisors = {
+        demo: {
+            gateway_node: number;
+        };
         nodes: {
             failures: number;
             last_failures: {
                 address: string;
                 cause: string;
+                has_restarted: boolean;
                 partition: number;
+                replayed_records: number;
+                snapshot_position: number;
                 time_ms: number;
             }[];
             node: number;
@@ -512,6 +524,35 @@ declare namespace Api {
         }[];
         unreached: number[];
     };
+    type ClusterTop = {
+        group: string;
+        is_approximate: boolean;
+        matching_rows: number;
+        missing_partitions: number[];
+        rows: {
+            actors: number;
+            handler_ms_per_second: number;
+            mailbox: number;
+            messages_per_second: number;
+            name: string;
+            nodes: number[];
+            partitions: number[];
+            restarts: number;
+            state_bytes: number | null;
+        }[];
+        sort: string;
+        total: {
+            actors: number;
+            handler_ms_per_second: number;
+            mailbox: number;
+            messages_per_second: number;
+            nodes: number[];
+            partitions: number[];
+            restarts: number;
+            state_bytes: number | null;
+        };
+        unreached: number[];
+    };
     type ClusterViews = {
         views: {
             entities: number;
@@ -524,6 +565,7 @@ declare namespace Api {
         }[];
     };
     type ClusterWorkflows = {
+        effects_error: string;
         incomplete: boolean;
         next: string | null;
         total: number;
@@ -3339,6 +3381,10 @@ declare namespace Api {
         "GET /v1/cluster/supervisors": {
             request: Record<string, any>;
             reply: ClusterSupervisors;
+        };
+        "GET /v1/cluster/top": {
+            request: Record<string, any>;
+            reply: ClusterTop;
         };
         "GET /v1/cluster/views": {
             request: Record<string, any>;

@@ -1,8 +1,11 @@
 #include "nodes/front/operations/cluster_resource.hpp"
 
+#include "actors/runtime/client.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/access/membership_report.hpp"
 #include "nodes/access/operator_report.hpp"
+#include "nodes/access/top_report.hpp"
+#include "nodes/cluster/admin/gateway_link.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/common_phrases.hpp"
@@ -91,6 +94,65 @@ tl::expected<std::string, problem> inspected_address(const operator_request& how
   return address;
 }
 
+/// The value that `parse` finds in a parameter, or the first one if the parameter is absent.
+template <class Enum>
+tl::expected<Enum, problem> top_choice(const operator_request& how, const std::string& name,
+                                       tl::expected<Enum, std::string> (*parse)(std::string_view)) {
+  const auto given = how.text(name);
+  if (given.empty())
+    return Enum{};
+  const auto parsed = parse(given);
+  if (!parsed)
+    return wrong_question(INVALID_ARGUMENT, parsed.error(), name);
+  return *parsed;
+}
+
+tl::expected<cluster::TopQuery, problem> top_query_of(const operator_request& how) {
+  const auto sort = top_choice(how, "sort", nodes::parse_top_column);
+  if (!sort)
+    return tl::unexpected{sort.error()};
+  const auto grouping = top_choice(how, "group", nodes::parse_top_grouping);
+  if (!grouping)
+    return tl::unexpected{grouping.error()};
+  const auto within = top_choice(how, "within", nodes::parse_top_grouping);
+  if (!within)
+    return tl::unexpected{within.error()};
+  if (*within == cluster::TopQuery::BY_ACTOR && !how.text("name").empty())
+    return wrong_question(
+      INVALID_ARGUMENT, "With `name`, set `within` to kind, tenant, partition or node.", "within");
+  const auto reverse = how.text("reverse");
+  if (!reverse.empty() && reverse != "true" && reverse != "false")
+    return wrong_question(INVALID_ARGUMENT, "`reverse` must be true or false.", "reverse");
+  cluster::TopQuery query;
+  query.set_pattern(how.text("pattern"));
+  query.set_sort(*sort);
+  query.set_is_reversed(reverse == "true");
+  query.set_grouping(*grouping);
+  query.set_within(*within);
+  query.set_within_name(how.text("name"));
+  query.set_limit(static_cast<uint32_t>(how.number("limit").value_or(0)));
+  return query;
+}
+
+bool may_act(const Grant& caller) {
+  return cluster::authority_of(caller).may_act();
+}
+
+tl::expected<EffectsReport, std::string> read_pending_calls(gateway& services,
+                                                            const EffectsList& page) {
+  actors::client client{services.access.system(),
+                        services.access.routes(),
+                        services.time,
+                        {.deadline_ms = workflow_list_timeout_ms}};
+  const auto reply = client.ask("workflows/calls", page);
+  if (!reply.ok())
+    return tl::unexpected{reply.text.text()};
+  EffectsReport out;
+  if (!out.ParseFromString(reply.body))
+    return tl::unexpected{std::string{"The list of pending calls could not be decoded."}};
+  return out;
+}
+
 cluster_resource::result data_of_report(reports::report_result found) {
   if (found)
     return std::move(found->data);
@@ -133,11 +195,22 @@ http_response cluster_resource::get(const exchange& x, question ask,
   if (how->texts.contains("address") || ask == &cluster_resource::show_views)
     return respond();
   const auto now_ms = services_.time.steady_ms();
-  const auto key = x.request.path + '?' + x.request.query;
+  // Operators see more than those who may only look.
+  const auto key
+    = (may_act(how->caller) ? "act " : "look ") + x.request.path + '?' + x.request.query;
   auto* known = known_.find(key);
   if (!known || now_ms >= known->until_ms)
     known = &known_.put(key, {respond(), now_ms + cluster_memory_ms});
   return known->response;
+}
+
+http_response cluster_resource::post(const exchange& x, question act,
+                                     std::span<const route_parameter> allowed) {
+  const auto body
+    = operator_request_of(x, allowed).and_then([this, act](const operator_request& how) {
+        return (this->*act)(how);
+      });
+  return body ? json_response(*body) : response_of(body.error());
 }
 
 tl::expected<nodes::cluster_questions, problem> cluster_resource::questions(
@@ -189,10 +262,24 @@ cluster_resource::result cluster_resource::show_actors(const operator_request& h
   });
 }
 
+cluster_resource::result cluster_resource::show_top(const operator_request& how) {
+  const auto query = top_query_of(how);
+  if (!query)
+    return tl::unexpected{query.error()};
+  return questions(how.token).and_then([&query](nodes::cluster_questions ask) {
+    return ask.top(*query)
+      .map([&query](const auto& sample) { return nodes::top_json(*query, sample); })
+      .map_error(problem_of);
+  });
+}
+
 cluster_resource::result cluster_resource::show_supervisors(const operator_request& how) {
-  return questions(how.token).and_then([](nodes::cluster_questions ask) {
+  auto out = questions(how.token).and_then([](nodes::cluster_questions ask) {
     return ask.supervisors().map(nodes::supervisors_json).map_error(problem_of);
   });
+  if (const auto& around = services_.around; out && around.is_demo && around.link)
+    (*out)["demo"] = {{"gateway_node", around.link->node()}};
+  return out;
 }
 
 cluster_resource::result cluster_resource::show_dead_letters(const operator_request& how) {
@@ -243,12 +330,43 @@ cluster_resource::result cluster_resource::show_history(const operator_request& 
 
 cluster_resource::result cluster_resource::show_workflows(const operator_request& how) {
   const auto views = services_.views.reader({.timeout_ms = workflow_list_timeout_ms});
+  reports::call_source calls;
+  // An effect's error can hold private data, so only operators may list pending calls.
+  if (may_act(how.caller))
+    calls = [this](const EffectsList& page) { return read_pending_calls(services_, page); };
   return data_of_report(
-    reports::workflows_report(*views, how.text("prefix"), how.text("after"), how.limit()));
+    reports::workflows_report(*views, how.text("prefix"), how.text("after"), how.limit(), calls));
 }
 
 cluster_resource::result cluster_resource::show_views(const operator_request&) {
   return reports::views_report(services_.views.status()).data;
+}
+
+cluster_resource::result cluster_resource::inject_fault(const operator_request& how,
+                                                        const cluster::FaultOrder& order) const {
+  return questions(how.token).and_then([&order](nodes::cluster_questions ask) {
+    return ask.inject_fault(order)
+      .map([](const auto&) { return json::object(); })
+      .map_error(problem_of);
+  });
+}
+
+cluster_resource::result cluster_resource::fail_actor(const operator_request& how) {
+  const auto address = inspected_address(how);
+  if (!address)
+    return tl::unexpected{address.error()};
+  cluster::FaultOrder order;
+  order.set_address(*address);
+  return inject_fault(how, order);
+}
+
+cluster_resource::result cluster_resource::kill_node(const operator_request& how) {
+  const auto node = how.number("node");
+  if (!node || *node > UINT32_MAX)
+    return wrong_question(INVALID_ARGUMENT, "Give the ID of one of the cluster's nodes.", "node");
+  cluster::FaultOrder order;
+  order.set_node(static_cast<uint32_t>(*node));
+  return inject_fault(how, order);
 }
 
 } // namespace touchline::front

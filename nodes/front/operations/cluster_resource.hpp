@@ -16,7 +16,7 @@ namespace touchline::front {
 inline constexpr int64_t cluster_memory_ms = 500;
 /// The stored size of the records on one page of an entity's history.
 inline constexpr size_t max_history_page_bytes = size_t{1} << 20;
-/// Other operators' requests wait while the list of workflows waits for its view.
+/// Other operators' requests wait while the list of workflows waits for its view or the effects.
 inline constexpr int64_t workflow_list_timeout_ms = 2'000;
 
 /// The caller and the checked parameters of a request.
@@ -43,9 +43,13 @@ public:
   /// Answers a caller who may inspect the cluster.
   http_response get(const exchange& x, question ask, std::span<const route_parameter> allowed);
 
+  /// The same for a request that changes something, so its answer is never cached.
+  http_response post(const exchange& x, question act, std::span<const route_parameter> allowed);
+
   result show_nodes(const operator_request& how);
   result show_partitions(const operator_request& how);
   result show_actors(const operator_request& how);
+  result show_top(const operator_request& how);
   result show_supervisors(const operator_request& how);
   result show_dead_letters(const operator_request& how);
   result show_flows(const operator_request& how);
@@ -53,6 +57,10 @@ public:
   result show_history(const operator_request& how);
   result show_workflows(const operator_request& how);
   result show_views(const operator_request& how);
+
+  /// Only the demo's nodes accept these.
+  result fail_actor(const operator_request& how);
+  result kill_node(const operator_request& how);
 
 private:
   struct remembered {
@@ -62,6 +70,7 @@ private:
 
   tl::expected<nodes::cluster_questions, problem> questions(const std::string& token) const;
   tl::expected<std::vector<cluster::NodeStatus>, problem> statuses();
+  result inject_fault(const operator_request& how, const cluster::FaultOrder& order) const;
 
   gateway& services_;
   /// Null if the gateway has a node of its own.

@@ -74,10 +74,20 @@ json nodes_schema() {
     {"not_reached", "leader_zone", "zone_warnings"});
 }
 
+json pin_schema() {
+  auto pin = object_of({{"node", number("The node that an operator has chosen as the leader.")},
+                        {"state", text("Either held, or a word for why it is yielding.")},
+                        {"yielding", flag("True while that node cannot lead.")},
+                        {"reason", or_null("string", "Why it is yielding, or null.")}});
+  pin["type"] = json::array({"object", "null"});
+  return with_description("The partition's pin, or null if it has none.", std::move(pin));
+}
+
 json partitions_schema() {
   auto partition
     = object_of({{"partition", number()},
                  {"leader", or_null("integer", "The ID of the leader, or null if there is none.")},
+                 {"pin", pin_schema()},
                  {"lag", number("The replication lag, in log entries.")},
                  {"last_snapshot", number()},
                  {"silent", list_of(number("A node ID."))},
@@ -103,6 +113,32 @@ json actors_schema() {
                     {"missing_partitions", list_of(number())}});
 }
 
+json top_schema() {
+  const auto rate = [](const char* description) {
+    return json{{"type", "number"}, {"description", description}};
+  };
+  json figures{
+    {"actors", number("The number of actors in memory.")},
+    {"messages_per_second", rate("Messages handled, over about the last second.")},
+    {"handler_ms_per_second", rate("Milliseconds spent in handlers, per second.")},
+    {"mailbox", number("The number of waiting messages.")},
+    {"state_bytes", or_null("integer", "The size of the state, or null until it is measured.")},
+    {"restarts", number()},
+    {"nodes", with_description("The nodes that run the actors.", list_of(number()))},
+    {"partitions", with_description("The actors' partitions.", list_of(number()))}};
+  auto total = with_description("The sums of all matching actors.", object_of(figures));
+  figures["name"] = text("An address, or the name or number of a group.");
+  return object_of(
+    {{"sort", text("The column that the rows are sorted by.")},
+     {"group", text("What a row stands for.")},
+     {"rows", with_description("The first rows.", list_of(object_of(std::move(figures))))},
+     {"total", std::move(total)},
+     {"matching_rows", number("The number of rows without the limit.")},
+     {"is_approximate", flag("True if there are so many groups that small sums may be too low.")},
+     {"unreached", list_of(number())},
+     {"missing_partitions", list_of(number())}});
+}
+
 json supervisors_schema() {
   auto kind = object_of({{"kind", text("The kind of entity.")},
                          {"active", number("The number of entities in memory.")},
@@ -114,12 +150,23 @@ json supervisors_schema() {
                               {"up_ms", number()},
                               {"kinds", list_of(std::move(kind))}});
   auto failure = object_of(
-    {{"time_ms", number()}, {"partition", number()}, {"address", text()}, {"cause", text()}});
+    {{"time_ms", number()},
+     {"partition", number()},
+     {"address", text()},
+     {"cause", text()},
+     {"has_restarted", flag("Whether the entity has been restarted.")},
+     {"snapshot_position", number("The last record in the snapshot that it used, or 0 for none.")},
+     {"replayed_records", number("The number of later records that it replayed.")}});
+  auto demo = object_of({{"gateway_node", number("The node that answered this request.")}});
   auto node = object_of({{"node", number()},
                          {"failures", number()},
                          {"partitions", list_of(std::move(partition))},
                          {"last_failures", list_of(std::move(failure))}});
-  return object_of({{"nodes", list_of(std::move(node))}, {"unreached", list_of(number())}});
+  return object_of(
+    {{"nodes", list_of(std::move(node))},
+     {"unreached", list_of(number())},
+     {"demo", with_description("Present only in the demo cluster.", std::move(demo))}},
+    {"demo"});
 }
 
 json dead_letters_schema() {
@@ -219,11 +266,14 @@ json workflows_schema() {
      {"steps", number("The number of steps so far; 0 while it is finishing.")},
      {"waiting", number("The number of steps that are waiting.")},
      {"waits_for", workflow_steps_schema("The first five waiting steps.")},
-     {"problem", text("Why it is paused or compensating.")}});
-  return object_of({{"workflows", with_description("The open workflows.", list_of(std::move(row)))},
-                    {"total", number("The number of workflows on all pages.")},
-                    {"incomplete", flag("Whether damaged or blocked workflows are missing.")},
-                    {"next", next_page_schema()}});
+     {"problem", text("Why it is paused or compensating. Operators also see a failing effect.")}});
+  return object_of(
+    {{"workflows", with_description("The open workflows.", list_of(std::move(row)))},
+     {"total", number("The number of workflows on all pages.")},
+     {"incomplete", flag("Whether damaged or blocked workflows are missing.")},
+     {"effects_error", text("Why failing effects may be missing from the problems.")},
+     {"next", next_page_schema()}},
+    {"effects_error"});
 }
 
 json views_schema() {
@@ -242,6 +292,31 @@ json views_schema() {
 
 } // namespace json_schema
 
+namespace {
+
+constexpr route_parameter entity_address{"address", "query",
+                                         "The entity's address, as KIND/KEY (required)"};
+
+void add_demo_routes(route_list& routes, gateway& services,
+                     const std::shared_ptr<cluster_resource>& resource) {
+  const auto add
+    = [&](const std::string& name, cluster_resource::question act, route_description description) {
+        auto handler = on_queue(services.pools.operator_questions,
+                                [resource, act, allowed = description.parameters](
+                                  const exchange& x) { return resource->post(x, act, allowed); });
+        routes.add({"POST", "/v1/demo/" + name, "demo." + name, permission::operators,
+                    std::move(handler), std::move(description)});
+      };
+  add("fail-actor", &cluster_resource::fail_actor,
+      {.summary = "Make an actor fail, so that its supervisor restarts it",
+       .parameters = {entity_address}});
+  add("kill-node", &cluster_resource::kill_node,
+      {.summary = "Kill a node's process, which the demo then starts again",
+       .parameters = {{"node", "query", "The node's ID (required)", "integer"}}});
+}
+
+} // namespace
+
 void add_cluster_routes(route_list& routes, gateway& services) {
   const auto resource = std::make_shared<cluster_resource>(services);
   const auto add
@@ -252,7 +327,8 @@ void add_cluster_routes(route_list& routes, gateway& services) {
         routes.add({"GET", "/v1/cluster/" + name, "cluster." + name, permission::operators,
                     std::move(handler), std::move(description)});
       };
-  const route_parameter address{"address", "query", "The entity's address, as KIND/KEY (required)"};
+  const route_parameter pattern{"pattern", "query",
+                                "Only addresses that match this pattern, such as KIND/*"};
   const route_parameter after{"after", "query", "The value of `next` from the previous page"};
   const route_parameter limit{"limit", "query", "The maximum number of items, from 1 to 1000",
                               "integer"};
@@ -265,11 +341,24 @@ void add_cluster_routes(route_list& routes, gateway& services) {
   add(
     "actors", &cluster_resource::show_actors,
     {.summary = "List entities by address, one page at a time",
-     .parameters = {{"pattern", "query", "Only addresses that match this pattern, such as KIND/*"},
+     .parameters = {pattern,
                     {"active", "query", "Set to true to list only the entities that are in memory"},
                     after,
                     limit},
      .response = {"ClusterActors", json_schema::actors_schema()}});
+  add("top", &cluster_resource::show_top,
+      {.summary = "Get one sample of the busiest actors; by default, the first 20",
+       .parameters
+       = {pattern,
+          {"sort", "query",
+           "One of messages (the default), time, mailbox, size, restarts, node, partition, name or "
+           "actors"},
+          {"reverse", "query", "Set to true to reverse the order"},
+          {"group", "query", "One of actor (the default), kind, tenant, partition or node"},
+          {"within", "query", "Only the actors of one kind, tenant, partition or node"},
+          {"name", "query", "With `within`, the name or number of that group"},
+          limit},
+       .response = {"ClusterTop", json_schema::top_schema()}});
   add("supervisors", &cluster_resource::show_supervisors,
       {.summary = "Get restart counts and recent failures",
        .response = {"ClusterSupervisors", json_schema::supervisors_schema()}});
@@ -287,11 +376,12 @@ void add_cluster_routes(route_list& routes, gateway& services) {
        .response = {"ClusterFlows", json_schema::flows_schema()}});
   add("state", &cluster_resource::show_state,
       {.summary = "Get an entity's current or earlier state, without its secrets",
-       .parameters = {address, {"position", "query", "Get the state after this record", "integer"}},
+       .parameters
+       = {entity_address, {"position", "query", "Get the state after this record", "integer"}},
        .response = {"ClusterState", json_schema::entity_state_schema()}});
   add("history", &cluster_resource::show_history,
       {.summary = "List an entity's records in order; by default, the newest 100",
-       .parameters = {address,
+       .parameters = {entity_address,
                       {"from", "query", "Start at this position", "integer"},
                       {"to", "query", "End at this position", "integer"},
                       limit},
@@ -304,6 +394,8 @@ void add_cluster_routes(route_list& routes, gateway& services) {
   add("views", &cluster_resource::show_views,
       {.summary = "List this gateway's views and their build progress",
        .response = {"ClusterViews", json_schema::views_schema()}});
+  if (services.around.is_demo)
+    add_demo_routes(routes, services, resource);
 }
 
 } // namespace touchline::front

@@ -800,6 +800,7 @@ async function seeCluster(client: League) {
   await done(client.GET('/v1/cluster/history', entity));
   await done(client.GET('/v1/cluster/workflows'));
   await done(client.GET('/v1/cluster/views'));
+  await done(client.GET('/v1/cluster/top', { params: { query: { group: 'kind' } } }));
   const flows = await done(
     client.GET('/v1/cluster/flows', { params: { query: { state: 'completed', limit: 3 } } })
   );

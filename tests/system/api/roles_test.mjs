@@ -243,6 +243,7 @@ const ownRights = rowsOf(`
   cluster.partitions   none     -        -         -        all
   cluster.state        none     -        -         -        all
   cluster.supervisors  none     -        -         -        all
+  cluster.top          none     -        -         -        all
   cluster.views        none     -        -         -        all
   cluster.workflows    none     -        -         -        all
   events.follow        all      all      all       all      all
