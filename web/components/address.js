@@ -37,3 +37,9 @@ export const navLink = (to_, isHere, ...children) =>
     },
     ...children
   );
+
+/** Changes the address of the page that is shown, as for a filter. Nothing is left or scrolled. */
+export function amend(address) {
+  history.replaceState(null, '', address);
+  dispatchEvent(new Event('touchline-amended'));
+}

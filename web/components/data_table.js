@@ -9,6 +9,7 @@ import { scroller } from './figures.js';
  * @property {(row: T, index: number) => any} cell
  * @property {string} [class] Of the whole column, such as "n" for numbers.
  * @property {string} [help] Explains the title when the pointer rests on it.
+ * @property {'ascending' | 'descending'} [order] If the rows are sorted by this column.
  * @property {(row: T) => string | false | undefined} [cellClass]
  * @property {(row: T) => string} [cellHelp]
  */
@@ -42,7 +43,10 @@ export function dataTable({ name, columns, rows, keyOf, rowClass, ...more }) {
     table(
       { class: more.class },
       caption({ class: 'unseen' }, more.caption ?? name),
-      thead({}, tr({}, ...columns.map(x => th({ scope: 'col', class: x.class, title: x.help }, x.title)))),
+      thead(
+        {},
+        tr({}, ...columns.map(x => th({ scope: 'col', class: x.class, title: x.help, 'aria-sort': x.order }, x.title)))
+      ),
       tbody({}, ...rows.map((x, i) => tr({ key: keyOf(x), class: rowClass?.(x) }, ...cells(x, i))))
     )
   );

@@ -8,7 +8,7 @@ import { badge, empty, instead } from '../components/pieces.js';
 import { absent } from './absent.js';
 import { entityHref, isGateway } from './entity_link.js';
 import { pageButtons } from './paging.js';
-import { searchForm } from './search_form.js';
+import { addressPattern, searchForm } from './search_form.js';
 import { duration } from './units.js';
 
 /** A column of figures that only an active entity has. */
@@ -55,7 +55,7 @@ export class ActorsPage extends Component {
   url() {
     const query = new URLSearchParams({ limit: '100' });
     const { pattern, active, after } = this.state;
-    if (pattern) query.set('pattern', /[*?]/.test(pattern) ? pattern : `*${pattern}*`);
+    if (pattern) query.set('pattern', addressPattern(pattern));
     if (active) query.set('active', 'true');
     if (after.length) query.set('after', after[after.length - 1]);
     return '/v1/cluster/actors?' + query;

@@ -7,8 +7,10 @@ import { NodesPage } from './nodes_page.js';
 import { ActorsPage } from './actors_page.js';
 import { RestartsPage } from './restarts_page.js';
 import { DeadLettersPage } from './dead_letters_page.js';
+import { DemoNotice } from './demo_controls.js';
 import { EffectsPage } from './effects_page.js';
 import { EntityPage } from './entity_page.js';
+import { TopPage } from './top_page.js';
 import { ViewsPage } from './views_page.js';
 import { WorkflowsPage } from './workflows_page.js';
 
@@ -17,6 +19,7 @@ import { WorkflowsPage } from './workflows_page.js';
 /** @type {Tab[]} */
 const standardTabs = [
   ['overview', 'Overview', NodesPage],
+  ['top', 'Busiest', TopPage],
   ['actors', 'Actors', ActorsPage],
   ['restarts', 'Restarts', RestartsPage],
   ['dead-letters', 'Dead letters', DeadLettersPage],
@@ -43,6 +46,7 @@ export function ClusterPage({ where, moreTabs = [] }) {
       'Cluster',
       all.map(([x, words]) => ({ words, href: hashLink('cluster', x), isCurrent: x === where.page }))
     ),
+    el(DemoNotice, {}),
     detailPage(where) ?? el(body ?? NodesPage, { key: where.page })
   );
 }

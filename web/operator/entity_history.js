@@ -1,10 +1,12 @@
-// An entity's records, newest first, one page at a time.
+// An entity's records, newest first, one page at a time. The newest page is live.
 import { hashLink } from '../components/address.js';
 import { action, buttonRow } from '../components/controls.js';
-import { Component, details, el, li, p, span, strong, summary, ul } from '../components/elements.js';
+import { load, read, sourcesOf } from '../components/data.js';
+import { Component, details, div, el, li, p, span, strong, summary, ul } from '../components/elements.js';
 import { number } from '../components/formats.js';
 import { badge, card, linkButton } from '../components/pieces.js';
 import { entityHref } from './entity_link.js';
+import { Live } from './live.js';
 import { dayAndTime, plural } from './units.js';
 import { Unpolled } from './unpolled.js';
 
@@ -66,20 +68,38 @@ export class EntityHistory extends Component {
   list({ records, first, last }) {
     const oldest = records[0]?.position ?? first;
     const newest = records.at(-1)?.position ?? first - 1;
-    return card(
-      'History',
+    return div(
+      {},
       records.length > 0 && p({ class: 'quiet' }, `Records ${number(oldest)} to ${number(newest)} of ${number(last)}`),
       ul({ class: 'tree records' }, ...records.map(x => recordItem(this.props.address, x)).reverse()),
       buttonRow(
         newest < last && action('Show newer records', () => this.setState({ range: `&from=${newest + 1}` })),
-        oldest > first && action('Show older records', () => this.setState({ range: `&to=${oldest - 1}` }))
+        oldest > first && action('Show older records', () => this.setState({ range: `&to=${oldest - 1}` })),
+        this.state.range && action('Show live messages', () => this.setState({ range: '' }))
       )
     );
   }
 
+  /** @param {string} range */
+  url(range) {
+    return `/v1/cluster/history?address=${encodeURIComponent(this.props.address)}&limit=${recordsPerPage}${range}`;
+  }
+
+  /**
+   * Records can be large, so this asks for a page after the last one, which has only the positions.
+   * @param {Api.ClusterHistory} page
+   */
+  async hasNewRecords(page) {
+    const [probe] = sourcesOf(() => read(this.url(`&from=${Number.MAX_SAFE_INTEGER}`)));
+    await load(probe);
+    return Boolean(probe.problem) || probe.data?.last !== page.last;
+  }
+
   render() {
-    const address = encodeURIComponent(this.props.address);
-    const url = `/v1/cluster/history?address=${address}&limit=${recordsPerPage}${this.state.range}`;
-    return el(Unpolled, { url, what: 'the history', draw: this.list.bind(this) });
+    const { range } = this.state;
+    const properties = { url: this.url(range), what: 'the history', draw: this.list.bind(this) };
+    if (range) return card('History', el(Unpolled, properties));
+    const caption = 'Updated every second. Reads are not recorded.';
+    return card('Live messages', el(Live, { ...properties, caption, hasChanged: this.hasNewRecords.bind(this) }));
   }
 }

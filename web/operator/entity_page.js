@@ -1,9 +1,10 @@
-// One entity: its current or an earlier state, a workflow's steps, and its history.
+// One entity: its current or an earlier state, a workflow's steps, and its live messages and history.
 import { action } from '../components/controls.js';
 import { expire, redraw } from '../components/data.js';
 import { div, el, h2, li, p, ul } from '../components/elements.js';
 import { number } from '../components/formats.js';
 import { badge, card, linkButton } from '../components/pieces.js';
+import { FailureCard } from './demo_controls.js';
 import { EntityHistory, jsonBlock } from './entity_history.js';
 import { entityHref, isGateway } from './entity_link.js';
 import { searchForm } from './search_form.js';
@@ -58,6 +59,7 @@ export function EntityPage({ address, position = '' }) {
       h2({}, address, ' ', position && badge(`after record ${position}`, 'under-way')),
       action('Refresh', reload, 'small')
     ),
+    hasRecords && el(FailureCard, { address }),
     hasRecords &&
       searchForm(
         {

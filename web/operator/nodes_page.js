@@ -3,16 +3,17 @@ import { read } from '../components/data.js';
 import { classes, dd, div, dl, dt, h2, p, section } from '../components/elements.js';
 import { number } from '../components/formats.js';
 import { badge, instead, notice } from '../components/pieces.js';
+import { killButton } from './demo_controls.js';
 import { addSample, loadCharts } from './load_charts.js';
 import { lagLimits, lagOf, partitionsCard } from './partitions.js';
+import { placementCard } from './placement.js';
 import { bytes, duration } from './units.js';
 import { tile } from '../components/figures.js';
 
 const sum = (list, what) => list.reduce((total, x) => total + what(x), 0);
 
-function healthTiles({ up, known, gone, partitions, lag }) {
+function healthTiles({ up, known, gone, partitions, lag, supervisors }) {
   const letters = read('/v1/cluster/dead-letters').data;
-  const supervisors = read('/v1/cluster/supervisors').data;
   const leaderless = partitions.filter(x => x.leader === null);
   const restarts = sum(supervisors?.nodes ?? [], x =>
     sum(x.partitions, y => y.restarts + y.entity_restarts)
@@ -94,7 +95,8 @@ function reachableNode(node, leaderZone) {
     node.unhealthy ? 'bad' : state === 'active' ? 'good' : 'under-way',
     node.unhealthy && p({ class: 'bad-words' }, node.unhealthy),
     ...node.troubles.map(x => p({ class: 'hint' }, sentence(x.text))),
-    factList(facts)
+    factList(facts),
+    killButton(node.node)
   );
 }
 
@@ -130,6 +132,7 @@ export function NodesPage() {
   if (missing) return missing;
   const { nodes: up, known, not_reached: silent = [], leader_zone: leaderZone } = nodes.data;
   const gone = silent.filter(x => !x.catching_up);
+  const supervisors = read('/v1/cluster/supervisors').data;
   const partitions = source.data?.partitions ?? [];
   const lag = Math.max(0, ...partitions.map(lagOf));
   if (partitions.length && nodes.at !== sampledAt) {
@@ -138,13 +141,14 @@ export function NodesPage() {
   }
   return div(
     {},
-    healthTiles({ up, known, gone, partitions, lag }),
+    healthTiles({ up, known, gone, partitions, lag, supervisors }),
     div({}, ...(nodes.data.zone_warnings ?? []).map(zoneWarning)),
     div(
       { class: 'nodes' },
       ...up.map(x => reachableNode(x, leaderZone)),
       ...silent.map(x => (x.catching_up ? lateNode : unreachableNode)(x, leaderZone))
     ),
+    supervisors && placementCard(supervisors),
     loadCharts(lag),
     partitionsCard(source, known)
   );

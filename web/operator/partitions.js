@@ -2,7 +2,7 @@
 import { dataTable } from '../components/data_table.js';
 import { classes, h2, p, section, span, unseen } from '../components/elements.js';
 import { number } from '../components/formats.js';
-import { instead } from '../components/pieces.js';
+import { badge, instead } from '../components/pieces.js';
 import { bytes } from './units.js';
 
 /** Lags, in log entries, that deserve a warning and an alarm. */
@@ -46,10 +46,26 @@ function legend() {
 /** @param {Api.ClusterPartitions['partitions'][number]} x */
 const leadingReplica = x => x.replicas[String(x.leader)] ?? Object.values(x.replicas)[0];
 
-/** @param {number[]} nodes */
-const columnsFor = nodes => [
+/** @type {import('../components/data_table.js').Column<Api.ClusterPartitions['partitions'][number]>} */
+const pinColumn = {
+  title: 'Pinned to',
+  class: 'mid',
+  help: 'The leader that an operator has chosen',
+  cell: ({ pin }) => (pin ? badge(`node ${pin.node}`, pin.yielding ? 'under-way' : 'good') : '–')
+};
+
+/** @param {Api.ClusterPartitions['partitions'][number]} x */
+const yieldingPin = ({ partition, pin }) =>
+  pin?.yielding && p({ class: 'legend' }, `The pin of partition ${partition} is yielding, because ${pin.reason}.`);
+
+/**
+ * @param {number[]} nodes
+ * @param {boolean} hasPins
+ */
+const columnsFor = (nodes, hasPins) => [
   { title: 'Partition', class: 'n', cell: x => x.partition },
   { title: 'Leader', class: 'n', cell: x => x.leader ?? 'none' },
+  ...(hasPins ? [pinColumn] : []),
   { title: 'Term', class: 'n', cell: x => leadingReplica(x)?.term ?? '–' },
   ...nodes.map(id => ({ title: `Node ${id}`, class: 'mid', cell: x => replicaMark(x.replicas[id]) })),
   { title: 'Committed', class: 'n', cell: x => number(leadingReplica(x)?.commit_index ?? 0) },
@@ -75,10 +91,14 @@ export const partitionsCard = (source, nodes) =>
         name: 'Partitions',
         caption: 'Partitions by node',
         class: 'partitions',
-        columns: columnsFor([...nodes].sort((x, y) => x - y)),
+        columns: columnsFor(
+          [...nodes].sort((x, y) => x - y),
+          source.data.partitions.some(x => x.pin)
+        ),
         rows: source.data.partitions,
         keyOf: x => x.partition,
         rowClass: x => x.leader === null && 'sick-row'
       }),
+    source.data?.partitions.map(yieldingPin),
     legend()
   );

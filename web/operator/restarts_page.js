@@ -3,7 +3,8 @@ import { classes, div, h2, li, p, section, span, strong, ul } from '../component
 import { read } from '../components/data.js';
 import { absent } from './absent.js';
 import { instead } from '../components/pieces.js';
-import { dayAndTime, duration, plural } from './units.js';
+import { failureList, failuresOf } from './failures.js';
+import { duration, plural } from './units.js';
 import { number } from '../components/formats.js';
 
 export function RestartsPage() {
@@ -11,28 +12,14 @@ export function RestartsPage() {
   const missing = instead(source, 'the supervisors', 8);
   if (missing) return missing;
   const { nodes, unreached } = source.data;
-  const failures = nodes
-    .flatMap(x => x.last_failures.map(y => ({ ...y, node: x.node })))
-    .sort((x, y) => y.time_ms - x.time_ms);
+  const failures = failuresOf(source.data);
   return div(
     {},
     ...absent(unreached),
     section(
       { class: 'card' },
       h2({}, 'Recent failures'),
-      failures.length
-        ? ul(
-            { class: 'plain failures' },
-            ...failures.map((x, i) =>
-              li(
-                { key: i },
-                span({ class: 'quiet' }, `${dayAndTime(x.time_ms)} · node ${x.node}`),
-                strong({ class: 'address' }, x.address || `partition ${x.partition}`),
-                p({ class: 'bad-words' }, x.cause)
-              )
-            )
-          )
-        : p({ class: 'quiet' }, 'No failures since the nodes started.')
+      failures.length ? failureList(failures) : p({ class: 'quiet' }, 'No failures since the nodes started.')
     ),
     div(
       { class: 'nodes' },

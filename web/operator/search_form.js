@@ -7,6 +7,8 @@ import { button, form, input, label, unseen } from '../components/elements.js';
  * @param {string} properties.words The input's label, for screen readers.
  * @param {string} properties.placeholder
  * @param {number} properties.maxlength
+ * @param {string} [properties.value] Without it, the box keeps what the user types.
+ * @param {(event: any) => void} [properties.onInput]
  * @param {string} properties.submit The button's text.
  * @param {(text: string) => void} properties.search
  * @param {any[]} beside
@@ -25,3 +27,6 @@ export const searchForm = ({ words, submit, search, ...box }, ...beside) =>
     button({ class: 'button', type: 'submit' }, submit),
     ...beside
   );
+
+/** @param {string} typed Without a wildcard, it matches any part of an address. */
+export const addressPattern = typed => (/[*?]/u.test(typed) ? typed : `*${typed}*`);

@@ -32,12 +32,13 @@ export class WorkflowsPage extends Component {
   }
 
   /** @param {Api.ClusterWorkflows} page */
-  list({ workflows, total, incomplete, next }) {
+  list({ workflows, total, incomplete, effects_error: effectsError, next }) {
     const { prefix } = this.state;
     return div(
       {},
       incomplete &&
         notice('warn', 'Some workflows are missing', 'They are damaged or blocked. The Views tab names them.'),
+      effectsError && notice('warn', 'Failing effects may be missing', effectsError),
       total > 0
         ? p({ class: 'quiet' }, plural(total, 'open workflow'))
         : empty(

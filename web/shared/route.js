@@ -83,12 +83,6 @@ export function replace(address) {
   moved();
 }
 
-/** Changes the address of the page that is shown, as for a filter. Nothing is left or scrolled. */
-export function amend(address) {
-  history.replaceState(null, '', address);
-  dispatchEvent(new Event('touchline-amended'));
-}
-
 /** The address in the bar is the one that can be shared, however one came here. */
 export function settle() {
   if (location.hash.length <= 1) return;

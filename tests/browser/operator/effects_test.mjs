@@ -33,6 +33,12 @@ test('failing calls appear with their errors', async () => {
   await checkInBothColours(page, 'effects-phone', { whole: true });
 });
 
+test("a failing call is its workflow's problem", async () => {
+  await page.click('.tabs a:text-is("Workflows")');
+  await page.waitForSelector('.letter:has-text("order/b") .bad-words:has-text("shop.pay is failing"):has-text("503")');
+  await page.click('.tabs a:text-is("Effects")');
+});
+
 test('a call is retried, and another is failed after a confirmation', async () => {
   shop.answerTo = () => 'ok';
   await press('Retry call order/a#1');
