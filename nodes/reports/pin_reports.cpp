@@ -139,7 +139,10 @@ report_result pin_commands::pin(const std::string& address, uint32_t node) {
 }
 
 report_result pin_commands::transfer(uint64_t partition, uint32_t node) {
-  return map_with(partition).and_then([&](const cluster::ClusterMap& map) {
+  return map_with(partition).and_then([&](const cluster::ClusterMap& map) -> report_result {
+    // This includes node 0, which the controller would take for a cancellation.
+    if (auto unknown = cluster::check_known_node(map, node))
+      return tl::unexpected{std::move(*unknown)};
     const auto number = static_cast<uint32_t>(partition);
     return cluster::check_pins_possible(map) ? hand_over(map, number, node)
                                              : set_pin(map, number, node);
@@ -209,10 +212,6 @@ tl::expected<cluster::ClusterMap, refusal> pin_commands::map_with(uint64_t parti
 
 report_result pin_commands::set_pin(const cluster::ClusterMap& before, uint32_t partition,
                                     uint32_t node) {
-  // To the controller, node 0 means that the pin is cancelled.
-  if (node == 0)
-    return tl::unexpected<refusal>{
-      {NOT_FOUND, "Node 0 is not in the cluster. `nodes` lists the nodes."}};
   if (const auto done = questions_.pin(partition, node); !done)
     return tl::unexpected{done.error()};
   const auto state = await_leader(partition, node);

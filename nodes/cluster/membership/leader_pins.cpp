@@ -18,10 +18,9 @@ constexpr uint32_t runtime_revision_of_pins = 5;
 
 std::optional<refusal> check_pinned_node(const ClusterMap& map, uint32_t id,
                                          const std::function<bool(const Node&)>& is_reachable) {
+  if (auto unknown = check_known_node(map, id))
+    return unknown;
   const auto* node = find_node(map, id);
-  if (!node)
-    return refusal{NOT_FOUND,
-                   fmt::format("Node {} is not in the cluster. `nodes` lists the nodes.", id)};
   if (!node->hosts())
     return refusal{CONFLICT, fmt::format("Node {} has only the front role, so it cannot lead a "
                                          "partition. Choose another node.",
@@ -78,6 +77,13 @@ std::optional<refusal> check_partition(const ClusterMap& map, uint32_t partition
     return std::nullopt;
   return refusal{NOT_FOUND, fmt::format("The cluster has {} partitions, numbered from 0.",
                                         map.placement_size())};
+}
+
+std::optional<refusal> check_known_node(const ClusterMap& map, uint32_t id) {
+  if (find_node(map, id))
+    return std::nullopt;
+  return refusal{NOT_FOUND,
+                 fmt::format("Node {} is not in the cluster. `nodes` lists the nodes.", id)};
 }
 
 tl::expected<ClusterMap, refusal> with_pin(ClusterMap map, const PinPartition& pin,

@@ -28,6 +28,9 @@ std::optional<refusal> check_pins_possible(const ClusterMap& map);
 /// NOT_FOUND if the cluster has no such partition.
 std::optional<refusal> check_partition(const ClusterMap& map, uint32_t partition);
 
+/// NOT_FOUND if the cluster has no such node.
+std::optional<refusal> check_known_node(const ClusterMap& map, uint32_t id);
+
 /// The map with a pin set or cancelled; unchanged if it was so before. Setting one changes no other
 /// partition, and needs an active node that `is_reachable`.
 tl::expected<ClusterMap, refusal> with_pin(ClusterMap map, const PinPartition& pin,

@@ -209,5 +209,6 @@ describe(`with TOUCHLINE_SIMULATOR_SEED=${seed}`, { skip: isSanitized && 'the si
 
     const single = await PinnedCluster.start(t, ['']);
     await single.refuses(`pin ${ash} 1`, /A single server leads every partition/u);
+    await single.refuses('transfer 1 2', /Node 2 is not in the cluster/u);
   });
 });
