@@ -3,6 +3,7 @@
 
 #include "nodes/shell/command.hpp"
 
+#include <string_view>
 #include <vector>
 
 namespace touchline::shell {
@@ -33,6 +34,15 @@ const command_table& all_commands();
 
 /// The same and some more.
 command_table all_commands_and(std::vector<command> more);
+
+/// `all_commands`, with `fail` and `kill`, for the cluster of `demo --cluster`.
+const command_table& demo_commands();
+
+/// Only a cluster of this name is asked whether it is the demo. Its name alone enables nothing.
+inline constexpr std::string_view demo_cluster_name = "demo";
+
+/// Whether the session's cluster accepts faults.
+bool is_demo_cluster(session& with);
 
 /// Parts of `actor_family`.
 command restart_command();

@@ -1,5 +1,4 @@
-#include "nodes/shell/demo_family.hpp"
-
+// The commands that exist only on the cluster of `demo --cluster`: fail and kill.
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
 #include "nodes/shell/shell_extension.hpp"
@@ -7,15 +6,45 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <chrono>
+#include <functional>
 
 namespace touchline::shell {
 
 namespace {
 
-/// How long `fail` waits for the restart, and how often it looks.
-constexpr std::chrono::seconds restart_wait{5};
-constexpr std::chrono::milliseconds restart_poll{50};
+/// How long `fail` waits for the actor to be loaded, and then for its restart.
+constexpr std::chrono::seconds actor_wait{5};
+/// A shell that has just started may not have reached every node yet.
+constexpr std::chrono::seconds connection_wait{1};
+
+/// False if the time runs out first, or on Ctrl-C.
+bool poll_until(const session& with, std::chrono::seconds longest,
+                const std::function<bool()>& is_done) {
+  constexpr std::chrono::milliseconds interval{50};
+  const auto deadline = std::chrono::steady_clock::now() + longest;
+  while (!is_done())
+    if (std::chrono::steady_clock::now() > deadline || !with.pause(interval))
+      return false;
+  return true;
+}
+
+/// An actor whose partition has just moved is loaded only by its next message.
+tl::expected<void, std::string> await_loading(session& with, const std::string& address) {
+  if (const auto state = with.questions().inspect(address); !state)
+    return tl::unexpected{state.error().code == NOT_FOUND
+                            ? "There is no actor " + address + ". Run `top` to find one."
+                            : with.explain(state.error())};
+  cluster::ActorsQuery query;
+  query.set_pattern(address);
+  query.set_active_only(true);
+  poll_until(with, actor_wait, [&] {
+    const auto page = with.questions().actors(query);
+    return page && !page->value.actor().empty();
+  });
+  return {};
+}
 
 struct recorded_failure {
   uint32_t node = 0;
@@ -53,11 +82,12 @@ report restart_report(const recorded_failure& record) {
 
 tl::expected<report, std::string> await_restart(session& with, const std::string& address,
                                                 int64_t after_ms) {
-  const auto deadline = std::chrono::steady_clock::now() + restart_wait;
-  while (std::chrono::steady_clock::now() < deadline && with.pause(restart_poll))
-    if (const auto found = newest_failure(with, address);
-        found && found->failure.time_ms() > after_ms && found->failure.has_restarted())
-      return restart_report(*found);
+  recorded_failure newest;
+  if (poll_until(with, actor_wait, [&] {
+        newest = newest_failure(with, address).value_or(recorded_failure{});
+        return newest.failure.time_ms() > after_ms && newest.failure.has_restarted();
+      }))
+    return restart_report(newest);
   return sentence(address + " failed and has not restarted yet. Run `supervisors` to follow it.",
                   {{"address", address}, {"has_restarted", false}});
 }
@@ -65,6 +95,8 @@ tl::expected<report, std::string> await_restart(session& with, const std::string
 tl::expected<report, std::string> fail_actor(session& with, const invocation& how) {
   cluster::FaultOrder order;
   order.set_address(how.argument(0));
+  if (const auto loaded = await_loading(with, order.address()); !loaded)
+    return tl::unexpected{loaded.error()};
   return newest_failure(with, order.address()).and_then([&](const recorded_failure& before) {
     return with.explained(with.questions().inject_fault(order)).and_then([&](const auto&) {
       return await_restart(with, order.address(), before.failure.time_ms());
@@ -75,6 +107,11 @@ tl::expected<report, std::string> fail_actor(session& with, const invocation& ho
 tl::expected<report, std::string> kill_demo_node(session& with, const invocation& how) {
   cluster::FaultOrder order;
   order.set_node(how.node(0));
+  // Otherwise the order would be retried until the node is back, and kill it again.
+  if (!poll_until(with, connection_wait,
+                  [&] { return std::ranges::count(with.access().connected(), order.node()) > 0; }))
+    return tl::unexpected{
+      fmt::format("Node {} is not running. Run `nodes` to see which are.", order.node())};
   return with.explained(with.questions().inject_fault(order)).map([&order](const auto&) {
     return sentence(fmt::format("Killing node {}. Run `nodes` or `top` to see the others take "
                                 "over until the demo restarts it.",

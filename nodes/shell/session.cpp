@@ -11,7 +11,6 @@
 #include "nodes/security/authentication.hpp"
 #include "nodes/security/password_input.hpp"
 #include "nodes/shell/command_families.hpp"
-#include "nodes/shell/demo_family.hpp"
 #include "nodes/shell/gateway_names.hpp"
 #include "nodes/shell/shell_extension.hpp"
 #include "nodes/shell/terminal.hpp"

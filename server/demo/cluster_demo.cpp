@@ -37,7 +37,8 @@ constexpr std::chrono::hours longest_outage{24};
 constexpr const char* operator_account = "operator";
 
 constexpr const char* instructions
-  = R"(Three nodes are playing a season of the four English divisions, and simulated visitors are reading it.
+  = R"(Three nodes are playing a season of the four English divisions.
+Simulated visitors are reading the teams.
 
 Open the shell in another terminal, in this folder:
 
@@ -214,7 +215,7 @@ private:
   void print_instructions() const {
     std::string pages;
     for (uint32_t id = 1; id <= node_count; ++id)
-      pages += fmt::format("  http://127.0.0.1:{}/operator\n", cluster_.ports().of_gateway(id));
+      pages += fmt::format("  http://127.0.0.1:{}/#/cluster\n", cluster_.ports().of_gateway(id));
     std::cout << fmt::format(fmt::runtime(instructions), fmt::arg("program", typed_program()),
                              fmt::arg("downtime", node_downtime.count()),
                              fmt::arg("account", operator_account), fmt::arg("password", password_),

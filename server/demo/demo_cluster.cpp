@@ -3,7 +3,7 @@
 #include "nodes/access/common_options.hpp"
 #include "nodes/command_line/serving/described_cluster.hpp"
 #include "nodes/command_line/serving/launcher.hpp"
-#include "nodes/shell/demo_family.hpp"
+#include "nodes/shell/command_families.hpp"
 #include "server/seasons/progress.hpp"
 
 #include <fmt/format.h>

@@ -2,7 +2,7 @@
 touchline_node_test(cluster_demo_test cluster_demo_test.mjs LABELS cluster)
 
 touchline_tests(demo_tests
-  TESTS faults_refused_test
+  TESTS faults_refused_test pace_test
   LINKS touchline_installed_league touchline_real_cluster
   NEEDS touchline
   LABELS cluster)

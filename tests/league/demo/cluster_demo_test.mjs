@@ -82,15 +82,18 @@ describe('the cluster demo', { concurrency: 2 }, () => {
     await demo.start(100);
     assert.match(await demo.shell('help'), /^ +fail .*\n +kill /mu);
 
+    // Moving its partition unloads the actor.
+    await demo.shell(`pin ${arsenal} 2`);
     const restart = JSON.parse(await demo.shell(`fail ${arsenal}`, '--format', 'json'));
     assert.equal(restart.has_restarted, true);
     assert.ok(restart.snapshot_position > 0);
     assert.ok((await demo.shell('supervisors')).includes(arsenal));
-    await assert.rejects(demo.shell('fail team/england/nobody'), /team\/england\/nobody/u);
-    await assert.rejects(demo.shell('kill 4'), /node.4/iu);
+    await assert.rejects(demo.shell('fail team/england/nobody'), /no actor team\/england\/nobody/u);
+    await assert.rejects(demo.shell('kill 4'), /Node 4 is not running/u);
 
     await demo.shell('kill 1');
     await demo.prints(/node-1 is down[^]*matches played/u);
+    await assert.rejects(demo.shell('kill 1'), /Node 1 is not running/u);
     await demo.shell('kill 2');
     await demo.prints(/node-2 is down[^]*node-1 has been restarted[^]*matches played/u);
     await demo.prints(/All tables are identical/u);
@@ -132,7 +135,7 @@ describe('the cluster demo', { concurrency: 2 }, () => {
       await eventually(() => active(kind), `${kind} gets messages`);
 
     const [, account, password] = /as "(.+)" with the password "(.+)"/u.exec(demo.output);
-    const pages = demo.output.match(/http:\/\/127\.0\.0\.1:\d+\/operator/gu);
+    const pages = demo.output.match(/http:\/\/127\.0\.0\.1:\d+\/\S*/gu);
     assert.equal(new Set(pages).size, 3);
     for (const page of pages) {
       assert.equal((await fetch(page)).status, 200);

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "nodes/access/cluster_questions.hpp"
-#include "nodes/shell/demo_family.hpp"
+#include "nodes/shell/command_families.hpp"
 #include "tests/support/cluster/real_cluster.hpp"
 
 using namespace touchline;
