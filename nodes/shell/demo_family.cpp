@@ -16,8 +16,6 @@ namespace {
 
 /// How long `fail` waits for the actor to be loaded, and then for its restart.
 constexpr std::chrono::seconds actor_wait{5};
-/// A shell that has just started may not have reached every node yet.
-constexpr std::chrono::seconds connection_wait{1};
 
 /// False if the time runs out first, or on Ctrl-C.
 bool poll_until(const session& with, std::chrono::seconds longest,
@@ -107,11 +105,6 @@ tl::expected<report, std::string> fail_actor(session& with, const invocation& ho
 tl::expected<report, std::string> kill_demo_node(session& with, const invocation& how) {
   cluster::FaultOrder order;
   order.set_node(how.node(0));
-  // Otherwise the order would be retried until the node is back, and kill it again.
-  if (!poll_until(with, connection_wait,
-                  [&] { return std::ranges::count(with.access().connected(), order.node()) > 0; }))
-    return tl::unexpected{
-      fmt::format("Node {} is not running. Run `nodes` to see which are.", order.node())};
   return with.explained(with.questions().inject_fault(order)).map([&order](const auto&) {
     return sentence(fmt::format("Killing node {}. Run `nodes` or `top` to see the others take "
                                 "over until the demo restarts it.",

@@ -29,6 +29,8 @@ help_contents overview_contents(const command_table& commands) {
        "compact"}},
      {"Use the shell", {"help", "login", "whoami", "exit"}}},
     "`help messages` lists the messages that you can send. `help MESSAGE` lists their fields.\n"};
+  if (commands.find("fail"))
+    out.groups.push_back({"Break the demo", {"fail", "kill"}});
   application_shell().change_help(out);
   command_group others{"Other commands", {}};
   for (const auto& x : commands.all())

@@ -99,7 +99,7 @@ struct snapshot_all {};
 struct rebuild_request {
   /// Never 0.
   uint64_t order = 0;
-  /// An address or a kind.
+  /// A kind, or addresses separated by line breaks.
   std::string target;
   bool may_start = false;
 };

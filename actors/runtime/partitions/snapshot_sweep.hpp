@@ -28,7 +28,7 @@ inline constexpr std::size_t max_sweeps = 16;
 struct snapshot_sweep {
   /// The operator's order; 0 for the pass that looks for outdated snapshots.
   uint64_t order = 0;
-  /// An address or a kind; empty for all.
+  /// A kind, or addresses separated by line breaks; empty for all.
   std::string target = {};
   /// The last address that was looked at.
   std::string after = {};

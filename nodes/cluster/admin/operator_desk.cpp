@@ -370,6 +370,10 @@ void operator_desk::perform(const task_ptr& x) {
         inspection_->find(admin, [this, x](Reply reply) { finish(x, std::move(reply)); });
       else if (!find_node(x->map, node))
         finish(x, failed(NOT_FOUND, "There is no node " + std::to_string(node) + "."));
+      // The caller would retry UNAVAILABLE until the node is back, and then kill it again.
+      else if (admin.has_fault() && !environment_->peers->at(node))
+        finish(x, failed(CONFLICT, "Node " + std::to_string(node)
+                                     + " is not running. Run `nodes` to see which are."));
       else
         to_node(x, environment_->peers->at(node));
       return;

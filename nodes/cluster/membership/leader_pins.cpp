@@ -48,17 +48,6 @@ void lead_from_pinned_node(ClusterMap& map, int partition) {
 
 } // namespace
 
-uint32_t pinned_node(const ClusterMap& map, uint32_t partition) {
-  return std::cmp_less(partition, map.placement_size())
-           ? map.placement(static_cast<int>(partition)).pinned()
-           : 0;
-}
-
-uint32_t pinned_leader(const ClusterMap& map, const Placement& placement) {
-  const auto* node = placement.pinned() == 0 ? nullptr : find_node(map, placement.pinned());
-  return node && node->hosts() && node->state() == ACTIVE ? node->id() : 0;
-}
-
 bool has_choice_of_leaders(const ClusterMap& map) {
   return std::ranges::count_if(map.node(), &Node::hosts) > 1;
 }

@@ -3,6 +3,7 @@
 
 #include "messages/runtime/error.hpp"
 #include "nodes/cluster/cluster.pb.h"
+#include "nodes/cluster/membership/pinned_nodes.hpp"
 
 #include <tl/expected.hpp>
 
@@ -11,13 +12,6 @@
 #include <optional>
 
 namespace touchline::cluster {
-
-/// The node that a partition is pinned to, even while the pin yields; 0 for none.
-uint32_t pinned_node(const ClusterMap& map, uint32_t partition);
-
-/// The node that must hold a replica and come first in `placement`. 0 if there is no pin, or its
-/// node is draining or holds no partitions.
-uint32_t pinned_leader(const ClusterMap& map, const Placement& placement);
 
 /// Whether more than one node holds partitions.
 bool has_choice_of_leaders(const ClusterMap& map);

@@ -1,7 +1,7 @@
 #include "nodes/cluster/membership/zone_placement.hpp"
 
-#include "nodes/cluster/membership/leader_pins.hpp"
 #include "nodes/cluster/membership/min_cost_flow.hpp"
+#include "nodes/cluster/membership/pinned_nodes.hpp"
 
 #include <algorithm>
 #include <set>

@@ -89,7 +89,7 @@ describe('the cluster demo', { concurrency: 2 }, () => {
     assert.ok(restart.snapshot_position > 0);
     assert.ok((await demo.shell('supervisors')).includes(arsenal));
     await assert.rejects(demo.shell('fail team/england/nobody'), /no actor team\/england\/nobody/u);
-    await assert.rejects(demo.shell('kill 4'), /Node 4 is not running/u);
+    await assert.rejects(demo.shell('kill 4'), /There is no node 4/u);
 
     await demo.shell('kill 1');
     await demo.prints(/node-1 is down[^]*matches played/u);
