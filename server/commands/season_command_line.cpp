@@ -150,7 +150,7 @@ void add_undo_import(CLI::App& season, league_arguments& args, chosen_command& c
 /// directory, and a cluster was started from this folder.
 tl::expected<std::filesystem::path, std::string> configuration_for_pyramid(
   const league_arguments& args) {
-  const std::filesystem::path own{args.pyramid_file};
+  std::filesystem::path own{args.pyramid_file};
   if (const auto file = settings_file::read_without_environment(own);
       says_where_to_work(args)
       || (file

@@ -2,8 +2,8 @@
 
 #include "messages/runtime/revision.hpp"
 #include "nodes/cluster/health/troubles.hpp"
-#include "nodes/cluster/membership/pinned_nodes.hpp"
 #include "nodes/cluster/membership/map_revisions.hpp"
+#include "nodes/cluster/membership/pinned_nodes.hpp"
 #include "nodes/cluster/membership/zone_placement.hpp"
 
 #include <fmt/format.h>

@@ -117,7 +117,10 @@ describe(`with TOUCHLINE_SIMULATOR_SEED=${seed}`, { skip: isSanitized && 'the si
       new RegExp(`Node ${node} leads partition ${partition}`, 'u')
     );
     assert.equal(await cluster.settles('held'), node);
-    assert.deepEqual(await cluster.leaders(), automatic.with(partition, node));
+    assert.deepEqual(
+      await cluster.leaders(),
+      automatic.map((leader, i) => (i === partition ? node : leader))
+    );
 
     for (const id of cluster.ids) {
       await cluster.stopNode(id, id % 2 === 0 ? 'SIGTERM' : 'SIGKILL');
