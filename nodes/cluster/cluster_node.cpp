@@ -761,6 +761,10 @@ const cluster::problem_board& cluster_node::problems() const noexcept {
   return *environment_->problems;
 }
 
+bool cluster_node::is_demo() const noexcept {
+  return environment_->is_demo;
+}
+
 cluster::gateway_link& cluster_node::gateway() noexcept {
   return *environment_->gateway;
 }

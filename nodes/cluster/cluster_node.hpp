@@ -116,6 +116,9 @@ public:
   /// Everything that it currently finds wrong.
   const cluster::problem_board& problems() const noexcept;
 
+  /// See `cluster_node_setup`.
+  bool is_demo() const noexcept;
+
   /// Where its gateway registers.
   cluster::gateway_link& gateway() noexcept;
 

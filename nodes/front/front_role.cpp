@@ -2,9 +2,7 @@
 
 #include "messages/runtime/log_context.hpp"
 #include "nodes/access/beside_access.hpp"
-#include "nodes/access/cluster_questions.hpp"
 #include "nodes/cluster/admin/gateway_link.hpp"
-#include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/cluster/cluster_node.hpp"
 #include "nodes/front/front.hpp"
 #include "nodes/front/views/view_place.hpp"
@@ -28,14 +26,6 @@ constexpr int64_t pause_ms = 500;
 /// The gateway waits so long for its node to find a leader, instead of refusing the first requests.
 constexpr int leader_polls = 200;
 constexpr std::chrono::milliseconds leader_poll_interval{10};
-
-/// A node answers this by itself, so it needs no leader.
-tl::expected<bool, refusal> ask_whether_demo(nodes::cluster_access& access,
-                                             const nodes::identity_key& key) {
-  nodes::cluster_questions ask{access, "front"};
-  ask.ask_with(cluster::sign_node_session(key, "front").token());
-  return ask.who_am_i().map([](const auto& answer) { return answer.authority.is_demo(); });
-}
 
 /// Begins on a thread of its own: a cluster that has no map yet lets nobody in, and its nodes must
 /// not wait for their fronts.
@@ -92,10 +82,8 @@ private:
       return false;
     auto league
       = nodes::connect_beside(beside_, config_, node_, "front", [this] { return ending_.load(); });
-    const auto is_demo
-      = league.and_then([&key](const auto& access) { return ask_whether_demo(*access, *key); });
-    if (!is_demo) {
-      spdlog::debug("the HTTP gateway cannot reach the cluster yet: {}", is_demo.error().text);
+    if (!league) {
+      spdlog::debug("the HTTP gateway cannot reach the cluster yet: {}", league.error().text);
       return false;
     }
     auto front = front::start(
@@ -110,7 +98,7 @@ private:
        &beside_.runtime().time(),
        std::make_shared<nodes::view_place>(beside_.runtime().store(), beside_.store_options()),
        &beside_.gateway(),
-       *is_demo});
+       beside_.is_demo()});
     if (!front) {
       if (std::exchange(last_failure_, front.error().text) != front.error().text)
         spdlog::error("the HTTP gateway failed to start: {}", front.error().text);

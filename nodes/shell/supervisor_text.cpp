@@ -32,6 +32,16 @@ std::vector<node_failure_entry> newest_failures(const cluster::SupervisorTree& t
   return out;
 }
 
+/// Empty if the actor has not restarted yet.
+std::string restart_source_text(const cluster::Failure& failure) {
+  if (!failure.has_restarted())
+    return {};
+  const auto records = counted(failure.replayed_records(), "record");
+  if (failure.snapshot_position() == 0)
+    return "loaded from " + records + ", without a snapshot";
+  return fmt::format("loaded from snapshot {} and {}", failure.snapshot_position(), records);
+}
+
 /// Two lines. `width` is 0 for no limit.
 std::string failure_lines(const node_failure_entry& entry, size_t width) {
   const auto& x = *entry.failure;
@@ -94,15 +104,6 @@ std::string partition_lines(const cluster::PartitionSupervisor& x) {
 }
 
 } // namespace
-
-std::string restart_source_text(const cluster::Failure& failure) {
-  if (!failure.has_restarted())
-    return {};
-  const auto records = counted(failure.replayed_records(), "record");
-  if (failure.snapshot_position() == 0)
-    return "loaded from " + records + ", without a snapshot";
-  return fmt::format("loaded from snapshot {} and {}", failure.snapshot_position(), records);
-}
 
 std::string supervision_summary_text(const cluster::SupervisorTree& tree,
                                      const reports::text_style& style) {

@@ -15,7 +15,4 @@ std::string supervision_summary_text(const cluster::SupervisorTree& tree,
 /// Every restart that the nodes remember, and every partition with the kinds of its actors.
 std::string supervision_tree_text(const cluster::SupervisorTree& tree);
 
-/// "loaded from snapshot 40 and 3 records"; empty if the actor has not restarted yet.
-std::string restart_source_text(const cluster::Failure& failure);
-
 } // namespace touchline::shell
