@@ -45,6 +45,9 @@ nlohmann::json top_row_json(const cluster::TopRow& x) {
 tl::expected<cluster::TopQuery::Column, std::string> parse_top_column(std::string_view name) {
   if (name == "address")
     return cluster::TopQuery::NAME;
+  // The column's title.
+  if (name == "state")
+    return cluster::TopQuery::STATE_SIZE;
   return parse_top_name<cluster::TopQuery::Column>(top_columns, name,
                                                    "The column to sort by must be");
 }

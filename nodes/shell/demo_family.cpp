@@ -14,7 +14,7 @@ namespace touchline::shell {
 
 namespace {
 
-/// How long `fail` waits for the actor to be loaded, and then for its restart.
+/// How long `fail` waits for the actor's restart.
 constexpr std::chrono::seconds actor_wait{5};
 
 /// False if the time runs out first, or on Ctrl-C.
@@ -26,22 +26,6 @@ bool poll_until(const session& with, std::chrono::seconds longest,
     if (std::chrono::steady_clock::now() > deadline || !with.pause(interval))
       return false;
   return true;
-}
-
-/// An actor whose partition has just moved is loaded only by its next message.
-tl::expected<void, std::string> await_loading(session& with, const std::string& address) {
-  if (const auto state = with.questions().inspect(address); !state)
-    return tl::unexpected{state.error().code == NOT_FOUND
-                            ? "There is no actor " + address + ". Run `top` to find one."
-                            : with.explain(state.error())};
-  cluster::ActorsQuery query;
-  query.set_pattern(address);
-  query.set_active_only(true);
-  poll_until(with, actor_wait, [&] {
-    const auto page = with.questions().actors(query);
-    return page && !page->value.actor().empty();
-  });
-  return {};
 }
 
 struct recorded_failure {
@@ -93,8 +77,6 @@ tl::expected<report, std::string> await_restart(session& with, const std::string
 tl::expected<report, std::string> fail_actor(session& with, const invocation& how) {
   cluster::FaultOrder order;
   order.set_address(how.argument(0));
-  if (const auto loaded = await_loading(with, order.address()); !loaded)
-    return tl::unexpected{loaded.error()};
   return newest_failure(with, order.address()).and_then([&](const recorded_failure& before) {
     return with.explained(with.questions().inject_fault(order)).and_then([&](const auto&) {
       return await_restart(with, order.address(), before.failure.time_ms());

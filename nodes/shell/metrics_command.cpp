@@ -108,6 +108,8 @@ tl::expected<report, std::string> show_metrics(session& with, const invocation& 
     return tl::unexpected{with.explain(found.error())};
   auto out = metrics_list(*found);
   out.after = missing_nodes_text(found->unreached);
+  if (found->value.metric().empty())
+    out.after += "No metric matches. Use * as a wildcard, as in `metrics *restarts*`.\n";
   if (found->value.cut())
     out.after += "There are too many metrics to read at once, so some are missing. Add a pattern, "
                  "such as `metrics *_total`.\n";

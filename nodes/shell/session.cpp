@@ -240,7 +240,10 @@ std::string session::explain(const refusal& why) const {
 }
 
 std::string session::explain(const storage::storage_error& why) const {
-  return explain(reports::read_failure(why).value());
+  const auto failure = reports::read_failure(why).value();
+  // A store reports a forbidden read in the same way as an unavailable one.
+  return interruption::noted() || access_->partition_without_leader() ? explain(failure)
+                                                                      : failure.text.text();
 }
 
 // -- names ----------------------------------------------------------------------------------------

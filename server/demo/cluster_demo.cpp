@@ -46,16 +46,17 @@ Open the shell in another terminal, in this folder:
 
 Then try:
 
-  top                            find the busiest actors and watch their messages
+  top                            find the busiest actor and watch its messages
   pin team/england/{team} 2  move an actor to node 2
   fail team/england/{team}   make it fail and restart from its snapshot
   supervisors                    see what has restarted, and why
   kill 2                         kill node 2 for {downtime} seconds
 
-Each node serves the operator's page. Sign in as "{account}" with the password "{password}":
+Each node serves the operator's page.
+Sign in as "{account}" with the password "{password}":
 
 {pages}
-In any other folder, add --config {config} to the command.
+In any other folder, add --config {config}
 Press Ctrl-C to stop. The cluster and its data are then deleted.
 
 )";

@@ -326,7 +326,10 @@ void partition_actor::finish(entity_outcome& outcome) {
   ++handled_;
   x->failures_in_a_row = 0;
   ++x->handled;
-  x->load.add(interval_, outcome.handler_time);
+  const auto number = number_of_message(message.content);
+  // Nodes read the list of operators for every question, including those of `top`.
+  if (number != number_of<AuditGet>)
+    x->load.add(interval_, outcome.handler_time);
   x->has_stale_size = x->has_stale_size || outcome.kind == outcome_kind::recorded;
   x->position = std::max(x->position, outcome.position);
   touch(*x);
@@ -345,7 +348,7 @@ void partition_actor::finish(entity_outcome& outcome) {
   entry.address = x->address;
   entry.flow_deadline_ms = head.deadline_ms;
   entry.position = outcome.position;
-  entry.number = number_of_message(message.content);
+  entry.number = number;
   entry.is_record = outcome.kind == outcome_kind::recorded;
   entry.ends_entity = entry.is_record && outcome.is_deleted;
   entry.from_outside = message.from_outside;

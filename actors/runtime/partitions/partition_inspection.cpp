@@ -103,6 +103,14 @@ partition_actor::slot* partition_actor::find_slot(const std::string& address) {
 answer partition_actor::restart_entity_now(const restart_request& request) {
   const auto& address = request.address;
   auto* x = find_slot(address);
+  // An actor that has just moved is not in memory until its next message.
+  if (!x && request.is_fault && open_ && !redaction_ && !load_) {
+    const auto* kind = environment_.entities->kinds->find(kind_of(address));
+    if (!kind || environment_.entities->store->last_position(address).value_or(0) == 0)
+      return {{}, NOT_FOUND, "There is no actor " + address + ". Run `top` to find one.",
+              {}, 0,         false};
+    x = &activate(address, *kind);
+  }
   if (!x || !x->actor)
     return {{}, NOT_FOUND, address + " is not running. It will be activated by its next message.",
             {}, 0,         false};

@@ -61,6 +61,8 @@ tl::expected<batch_targets, std::string> find_entities(session& with, const targ
     query.set_after(page->value.next());
     has_more = !page->value.at_end();
   }
+  if (out.table.rows.empty() && !target.is_pattern)
+    out.warning += "Use * as a wildcard, as in KIND/*.\n";
   return out;
 }
 

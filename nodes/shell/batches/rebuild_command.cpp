@@ -118,7 +118,7 @@ refusal rebuild_single_target(session& with, const std::string& address, uint32_
   const auto& status = done->at(partition);
   if (status.failed() > 0)
     return {CONFLICT, status.error()};
-  return status.rebuilt() > 0 ? refusal{OK, {}} : refusal{NOT_FOUND, "It has been deleted."};
+  return status.rebuilt() > 0 ? refusal{OK, {}} : refusal{NOT_FOUND, "It has no records."};
 }
 
 /// A partition reports only counts, and release 0.4.0 finds nothing for a list. If a partition's

@@ -31,7 +31,10 @@ void top_actor::refresh(session& with, screen_size size) {
   const auto done = read_state(with).and_then(
     [&] { return read_records(with, std::max<size_t>(size.height / message_share, 1)); });
   error_ = done ? "" : done.error();
-  load_ = done ? load_text(with) : "";
+  if (done)
+    read_load(with);
+  else
+    load_.clear();
 }
 
 tl::expected<void, std::string> top_actor::read_state(session& with) {
@@ -64,15 +67,16 @@ tl::expected<void, std::string> top_actor::read_records(session& with, size_t co
   return {};
 }
 
-std::string top_actor::load_text(session& with) const {
+void top_actor::read_load(session& with) {
   cluster::TopQuery query;
   query.set_pattern(address_);
   const auto found = with.questions().top(query);
+  error_ = found ? top_warnings(*found) : with.explain(found.error());
   if (!found)
-    return {};
+    return;
   const auto& rows = found->value.row();
   const auto at = std::ranges::find(rows, address_, &cluster::TopRow::name);
-  return at == rows.end() ? "" : top_load_text(*at);
+  load_ = at == rows.end() ? "" : top_load_text(*at);
 }
 
 top_action top_actor::press(const key_press& key) {

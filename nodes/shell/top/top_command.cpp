@@ -39,10 +39,7 @@ tl::expected<TopQuery, std::string> top_query_of(const invocation& how) {
 class top_screen {
 public:
   top_screen(session& with, const TopQuery& query) : with_{with}, list_{query} {
-    // Keys keep working while the cluster does not answer.
-    with_.access().stop_waiting_when([this] {
-      return with_.stopped() || (clock::now() > asked_ + refresh_period && screen_.has_key());
-    });
+    with_.access().stop_waiting_when([this] { return is_tired_of_waiting(); });
   }
   top_screen(const top_screen&) = delete;
   top_screen& operator=(const top_screen&) = delete;
@@ -57,8 +54,7 @@ public:
     while (!with_.stopped()) {
       if (clock::now() >= due_)
         refresh();
-      const screen_lines lines{full_screen::size(), with_.options().style.colours};
-      screen_.draw(actor_ ? actor_->draw(lines) : list_.draw(lines, with_.cluster()));
+      draw({});
       const auto left = std::chrono::ceil<std::chrono::milliseconds>(due_ - clock::now());
       if (const auto key = screen_.read_key(std::clamp(left, {}, resize_check)); key && !take(*key))
         return;
@@ -68,6 +64,22 @@ public:
 private:
   using clock = std::chrono::steady_clock;
   static constexpr std::chrono::seconds refresh_period{1};
+
+  void draw(const std::string& warning) {
+    screen_lines lines{full_screen::size(), with_.options().style.colours};
+    lines.add_warnings(warning);
+    screen_.draw(actor_ ? actor_->draw(lines) : list_.draw(lines, with_.cluster()));
+  }
+
+  /// While the cluster does not answer, the screen says so, and the keys keep working.
+  bool is_tired_of_waiting() {
+    const auto waited = std::chrono::floor<std::chrono::seconds>(clock::now() - asked_);
+    if (waited < refresh_period)
+      return with_.stopped();
+    draw("No answer from the cluster for " + std::to_string(waited.count())
+         + " s, so this is out of date.");
+    return with_.stopped() || screen_.has_key();
+  }
 
   void refresh() {
     asked_ = clock::now();

@@ -159,7 +159,8 @@ reports::report top_sample_report(const TopQuery& query, const top_answer& sampl
   out.table->columns.front().least = 0;
   out.csv = top_csv(out.data["rows"]);
   if (x.matching_rows() == 0)
-    out.after += "No actor in memory matches. `actors` also lists those that are unloaded.\n";
+    out.after
+      += "No actor in memory matches. Use * as a wildcard, or `actors` to list unloaded ones.\n";
   else if (x.matching_rows() > static_cast<uint64_t>(x.row_size()))
     out.after
       += fmt::format("These are the first {} of {} rows.\n", x.row_size(), x.matching_rows());

@@ -99,7 +99,7 @@ public:
 private:
   tl::expected<void, std::string> read_state(session& with);
   tl::expected<void, std::string> read_records(session& with, size_t count);
-  std::string load_text(session& with) const;
+  void read_load(session& with);
 
   std::string address_;
   std::string place_;

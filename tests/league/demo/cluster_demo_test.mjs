@@ -88,6 +88,10 @@ describe('the cluster demo', { concurrency: 2 }, () => {
     assert.equal(restart.has_restarted, true);
     assert.ok(restart.snapshot_position > 0);
     assert.ok((await demo.shell('supervisors')).includes(arsenal));
+    // Nothing sends messages to this one.
+    const account = 'identity/england/arsenal-fc';
+    await demo.shell(`passivate ${account}`).catch(error => assert.match(error.message, /not in memory/u));
+    assert.match(await demo.shell(`fail ${account}`), /Its supervisor restarted it/u);
     await assert.rejects(demo.shell('fail team/england/nobody'), /no actor team\/england\/nobody/u);
     await assert.rejects(demo.shell('kill 4'), /There is no node 4/u);
 

@@ -179,3 +179,25 @@ BOOST_AUTO_TEST_CASE(a_dead_letter_that_is_dropped_is_gone_and_its_flow_has_lost
   auto audit = shell_json(cluster, "history audit/cluster --limit 100").dump();
   BOOST_TEST(audit.find("drop dead letter " + letter) != std::string::npos, audit);
 }
+
+BOOST_AUTO_TEST_CASE(a_forbidden_read_is_not_blamed_on_the_quorum) {
+  real_cluster cluster;
+  cluster.start_all();
+  const std::string password = "correct horse battery staple\n";
+  for (const std::string role : {"viewer", "operator"}) {
+    const auto created = cluster.ask({"account", "create", "a-" + role, "--role", role});
+    BOOST_TEST_REQUIRE(created.status == 0, created.err);
+    const auto code = created.out.substr(0, created.out.find('\n'));
+    const auto activated
+      = run(work_folder{}, cluster.connected({"account", "activate", code}), password);
+    BOOST_TEST_REQUIRE(activated.status == 0, activated.err);
+  }
+  const auto arguments
+    = cluster.connected({"shell", "--user", "a-viewer", "-c", "restart team/* --yes"});
+  std::string error;
+  BOOST_TEST_REQUIRE(eventually([&] {
+    error = run(work_folder{}, arguments, password).err;
+    return error.find("operator") != std::string::npos;
+  }));
+  BOOST_TEST(error.find("majority") == std::string::npos, error);
+}

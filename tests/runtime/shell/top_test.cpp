@@ -171,10 +171,21 @@ BOOST_AUTO_TEST_CASE(keys_sort_group_and_filter_and_top_outlives_a_node) {
   select(escape_key, hot_actor);
 
   const auto row = crowd.json("top --limit 1")["rows"].at(0);
-  crowd.nodes().kill(row["nodes"].at(0).get<uint32_t>());
+  const auto killed = row["nodes"].at(0).get<uint32_t>();
+  crowd.nodes().kill(killed);
   frame_where(shell, [](const std::string& x) {
     return contains(x, "not responding") && selected_line(x).starts_with(hot_actor + ' ');
   });
+
+  // Without a quorum, an actor's view says that it is old, and the keys still work.
+  shell.type(enter);
+  frame_with(shell, "Latest messages");
+  const auto hung = killed % 3 + 1;
+  crowd.nodes().pause(hung);
+  frame_with(shell, "so this is out of date");
+  shell.type(escape_key);
+  frame_with(shell, "Top of trial");
+  crowd.nodes().resume(hung);
 
   crowd.stop_load();
   shell.type("/sponsor-manager/league-1?" + enter + "\033[D");
@@ -219,6 +230,8 @@ BOOST_AUTO_TEST_CASE(scripts_get_one_sample_and_sorted_actors) {
   crowd.stop_load();
   BOOST_TEST(eventually(
     [&] { return crowd.json("top sponsor-manager/*")["total"]["messages_per_second"] == 0; }));
+  // Each of those questions made the nodes read the list of operators.
+  BOOST_TEST(crowd.json("top audit/*")["rows"].at(0)["messages_per_second"] == 0);
 }
 
 BOOST_AUTO_TEST_CASE(supervisors_and_metrics_fit_on_a_screen_and_json_keeps_every_row) {
