@@ -301,7 +301,13 @@ step('two more servers join, and certificates are renewed', async () => {
 
 step('the cluster is inspected, and a leader moved', async () => {
   assert.match(type('cluster', 'Start and stop', /^sudo/), /^ +3 .* active/m);
-  type('cluster', 'Change the nodes', /transfer/);
+  const section = 'Move an actor or a leader';
+  assert.match(type('cluster', section, /transfer/), /stays pinned/);
+  assert.match(type('cluster', section, /partitions$/), /pinned/);
+  type('cluster', section, /unpin/);
+  const [{ text }] = manual.take('cluster.md', section, /^pin /);
+  const script = [text.replace('team/en/arsenal-fc', 'audit/cluster'), 'unpin audit/cluster'];
+  assert.match(server.run('sudo touchline shell', `${script.join('\n')}\n`), /stays pinned/);
 });
 
 // Only the lines: tests/system/cluster makes the conflict itself.
