@@ -40,7 +40,8 @@ const otherTexts = words(`
   service topic
   cell grid own_team profile rename row status
   phone started_ms
-  bank_details bank_line date_order due payment_link`);
+  bank_details bank_line date_order due payment_link
+  group reverse sort`);
 
 /** A shirt number counts within the team that the request names. */
 const otherNumbers = words(`
@@ -53,6 +54,8 @@ const renamed = {
   'account.create duties': null,
   'account.update duties': null,
   'schedule.undo leagues': null,
+  // The name of a grouping, such as "kind".
+  'cluster.top within': null,
   // A scorer is a typed name.
   'result.report goals.player': null,
   'match.report goals.player': null,
