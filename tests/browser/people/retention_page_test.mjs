@@ -67,6 +67,8 @@ test('a holder deletes their own account', async () => {
   await sees(own, 'does not remove its holder’s name');
   await checkPage(own, 'delete-own-account', { whole: true });
   await tap(own, 'Delete permanently');
+  // The Account page has a password field too, so that alone does not show that the request is over.
+  await own.getByRole('button', { name: 'Delete permanently' }).waitFor({ state: 'detached' });
   await own.locator('input[name=password]').waitFor();
   assert.equal((await server.ask('u12/admin', 'GET', accountPath(account))).status, 404);
 });
