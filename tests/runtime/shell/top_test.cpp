@@ -130,9 +130,13 @@ BOOST_AUTO_TEST_CASE(top_finds_one_hot_actor_among_100_000_within_two_refreshes)
   auto shell = crowd.open_shell();
   shell.wait_for("/node-");
   shell.type("top sponsor-manager/*" + enter);
-  auto frame = shell.wait_for(frame_end);
+  // On a slow machine, frames that announce the wait come between the refreshes.
+  const auto next_refresh = [&shell] {
+    return frame_where(shell, [](const auto& x) { return !contains(x, "No answer from"); });
+  };
+  auto frame = next_refresh();
   if (!selected_line(frame).starts_with(hot_actor + ' '))
-    frame = shell.wait_for(frame_end);
+    frame = next_refresh();
   BOOST_TEST_REQUIRE(selected_line(frame).starts_with(hot_actor + ' '), frame);
   BOOST_TEST(contains(frame, "100000 actors in memory"), frame);
 
