@@ -49,7 +49,7 @@ std::string batch_preview(const session& with, const batch_targets& targets,
                           const batch_action& action, size_t limit) {
   const auto& rows = targets.table.rows;
   if (rows.empty())
-    return "No " + action.noun + " matches.\n" + targets.warning;
+    return "No " + action.noun + " matches.\n" + targets.warning + targets.hint;
   const auto shown = std::min(limit, rows.size());
   const text_table first{targets.table.columns,
                          {rows.begin(), rows.begin() + static_cast<std::ptrdiff_t>(shown)}};

@@ -3,6 +3,7 @@
 #include "messages/runtime/address_pattern.hpp"
 #include "messages/runtime/gateway_address.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
+#include "nodes/cluster/admin/operator_questions.hpp"
 #include "nodes/shell/session.hpp"
 #include "storage/limits.hpp"
 
@@ -20,9 +21,8 @@ tl::expected<target_pattern, std::string> read_target(session& with, const std::
                                                       char separator) {
   if (literal_prefix(text).size() == text.size())
     return target_pattern{text, false};
-  if (text.size() > max_pattern_bytes)
-    return tl::unexpected{"A pattern can be at most " + std::to_string(max_pattern_bytes)
-                          + " bytes long."};
+  if (auto wrong = cluster::check_pattern(text); !wrong.empty())
+    return tl::unexpected{std::move(wrong)};
   auto address = text;
   if (separator != 0) {
     const auto at = text.rfind(separator);
@@ -40,11 +40,10 @@ tl::expected<target_pattern, std::string> read_target(session& with, const std::
 
 tl::expected<batch_targets, std::string> find_entities(session& with, const target_pattern& target,
                                                        bool is_active_only) {
-  constexpr uint32_t entities_per_page = 1'000;
   cluster::ActorsQuery query;
   query.set_pattern(target.text);
   query.set_active_only(is_active_only);
-  query.set_limit(entities_per_page);
+  query.set_limit(cluster::max_page);
   batch_targets out{{{{"Address"}, {"Node", true}, {"Partition", true}}, {}}};
   for (auto has_more = true; has_more && !out.has_too_many();) {
     const auto page = with.explained(with.questions().actors(query));
@@ -61,8 +60,8 @@ tl::expected<batch_targets, std::string> find_entities(session& with, const targ
     query.set_after(page->value.next());
     has_more = !page->value.at_end();
   }
-  if (out.table.rows.empty() && !target.is_pattern)
-    out.warning += "Use * as a wildcard, as in KIND/*.\n";
+  if (!target.is_pattern)
+    out.hint = "Use * as a wildcard, as in KIND/*.\n";
   return out;
 }
 

@@ -36,6 +36,8 @@ struct batch_targets {
   text_table table;
   /// Why some may be missing, as whole lines; empty if none are.
   std::string warning = {};
+  /// Shown if nothing matches. Unlike a warning, it does not mark the result as incomplete.
+  std::string hint = {};
 
   bool has_too_many() const noexcept { return table.rows.size() > max_batch_targets; }
 };

@@ -255,6 +255,9 @@ BOOST_AUTO_TEST_CASE(supervisors_and_metrics_fit_on_a_screen_and_json_keeps_ever
   }));
   BOOST_TEST(crowd.json("top --sort restarts")["rows"].at(0)["name"] == hot_actor);
 
+  BOOST_TEST(contains(crowd.text("restart sponsor-manager --dry-run"), "Use * as a wildcard"));
+  BOOST_TEST(crowd.json("restart sponsor-manager --dry-run")["incomplete"] == false);
+
   // That many failures would restart their partitions.
   std::vector<std::string> script{"shell", "--yes"};
   for (int i = 100; i < 400; ++i)
