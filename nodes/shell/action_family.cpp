@@ -5,7 +5,7 @@
 #include "nodes/application/installed_application.hpp"
 #include "nodes/records/message_fields.hpp"
 #include "nodes/records/message_json.hpp"
-#include "nodes/security/password.hpp"
+#include "nodes/shell/batches/audited_message.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
 #include "nodes/shell/shell_extension.hpp"
@@ -44,8 +44,7 @@ result send(session& with, const invocation& how) {
     return tl::unexpected{
       message.error() + (fields.empty() ? " `help " + (*info)->name + "` lists its fields." : "")};
   auto is_read = (*info)->mode == message_mode::read;
-  constexpr size_t id_bytes = 16;
-  auto id = how.has("--id") ? how.value("--id") : nodes::random_hex(id_bytes);
+  auto id = how.has("--id") ? how.value("--id") : new_command_id();
   auto to = is_query(**info) ? "front" : catalogue_data::addresses_of(**info, **message).front();
   auto what = "send " + (*info)->name + " to " + to + ", id " + id;
   const std::shared_ptr<const google::protobuf::Message> sent = std::move(*message);

@@ -1,6 +1,7 @@
 // actors.
 #include "messages/runtime/gateway_address.hpp"
 #include "nodes/access/operator_report.hpp"
+#include "nodes/cluster/admin/operator_questions.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/missing_answers.hpp"
 #include "nodes/shell/session.hpp"
@@ -22,7 +23,7 @@ using nlohmann::json;
 
 constexpr uint64_t usual_rows = 100;
 /// Of one answer of the cluster.
-constexpr uint64_t page_rows = 1'000;
+constexpr uint64_t page_rows = cluster::max_page;
 constexpr uint64_t max_rows = 1'000'000;
 
 std::string idle_text(const cluster::ActorRow& x) {

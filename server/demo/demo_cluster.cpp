@@ -23,7 +23,7 @@ namespace touchline::demo {
 
 namespace {
 
-/// An actor can only be made to fail while it is in memory, and should then have a recent snapshot.
+/// Actors stay in memory so that `top` lists them, and have a recent snapshot to restart from.
 constexpr std::string_view demo_settings = R"(touchline {
   data-directory = "."
   snapshot-every = 8

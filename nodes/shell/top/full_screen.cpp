@@ -22,7 +22,7 @@ constexpr char escape_byte = '\033';
 constexpr char ctrl_z_byte = '\032';
 constexpr char delete_byte = '\177';
 
-/// The alternate screen, without a cursor and without wrapping long lines; and the way back.
+/// Switches to the alternate screen, hides the cursor and stops line wrapping; leaving undoes it.
 constexpr std::string_view enter_screen = "\033[?1049h\033[?25l\033[?7l";
 constexpr std::string_view leave_screen = "\033[?7h\033[?25h\033[?1049l";
 
