@@ -64,8 +64,8 @@ public:
   /// The actor for a `query_client`.
   virtual const caf::actor& query_relay() const noexcept = 0;
 
-  /// The ids of the nodes that are connected, the one that has been for longest first: it is the
-  /// one that is asked what any node can answer.
+  /// The ids of the connected nodes. The first gets the requests that any node can answer. It is
+  /// the one with the oldest connection, unless that one is cut off from the others.
   virtual std::vector<uint32_t> connected() = 0;
 };
 

@@ -129,6 +129,7 @@ void client_actor::add(const peer_up& x) {
   connected_.emplace_back(node, x.connection);
   peers_->set(node, x.connection, x.who.via != 0);
   links_.connected(node, x.who.via);
+  put_cut_off_nodes_last();
   note_leaders();
   route();
 }
@@ -170,8 +171,21 @@ void client_actor::learn(const news_input& x) {
   for (auto& leader : news.leader())
     if (std::ranges::find(news.leaderless(), leader.partition()) == news.leaderless().end())
       led.insert(leader.partition());
+  put_cut_off_nodes_last();
   note_leaders();
   route();
+}
+
+/// A node that is cut off would describe a healthy cluster as having no leaders. The margin keeps
+/// the order during ordinary elections.
+void client_actor::put_cut_off_nodes_last() {
+  size_t most = 0;
+  for (const auto& [node, led] : led_for_)
+    most = std::max(most, led.size());
+  std::ranges::stable_partition(connected_, [&](const auto& x) {
+    const auto led = led_for_.find(x.first);
+    return led == led_for_.end() || 2 * led->second.size() >= most;
+  });
 }
 
 /// Runs again and again, but only while a node is not connected.

@@ -77,6 +77,7 @@ private:
   void came(const peer_up& x);
   void went(const peer_down& x);
   void learn(const news_input& x);
+  void put_cut_off_nodes_last();
   void route();
   void note_leaders();
   void watch_links();
@@ -99,6 +100,7 @@ private:
   actors::router& routes_;
   std::shared_ptr<peer_table> peers_;
   std::function<void(const std::vector<node_address>&)> found_;
+  /// The first gets the requests that any node can answer.
   std::vector<std::pair<uint32_t, caf::actor>> connected_;
   /// Those that are being told on whose behalf this program comes: nothing is sent there before.
   std::vector<std::pair<uint32_t, caf::actor>> coming_;

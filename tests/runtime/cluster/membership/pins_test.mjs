@@ -11,6 +11,7 @@ const seed = Number(process.env.TOUCHLINE_SIMULATOR_SEED ?? randomInt(1, 2 ** 31
 const ash = 'team/town/ash';
 /** More than twice as long as the preferred leader takes to come back. */
 const steadyMs = 5000;
+const operatorHost = 20;
 
 class PinnedCluster {
   /** `nodes` has further settings for each node. */
@@ -65,7 +66,7 @@ class PinnedCluster {
   }
 
   /** From a host of its own, so that broken links between nodes do not affect it. */
-  attempt = (...words) => this.sim.run([...words, '--config', 'cluster.conf'], { host: 20 });
+  attempt = (...words) => this.sim.run([...words, '--config', 'cluster.conf'], { host: operatorHost });
 
   async run(...words) {
     const { status, output, errors } = await this.attempt(...words);
@@ -168,6 +169,35 @@ describe(`with TOUCHLINE_SIMULATOR_SEED=${seed}`, { skip: isSanitized && 'the si
     assert.equal(await cluster.settles('held'), 2);
     await cluster.run('partitions', 'unpin', cluster.partition);
     await cluster.settles(undefined);
+  });
+
+  test('an operator who reaches an isolated node first still sees the cluster, and can pin', async t => {
+    const cluster = await PinnedCluster.start(t, ['', '', '']);
+    const isolated = (seed % 3) + 1;
+    const others = cluster.ids.filter(id => id !== isolated);
+    for (const id of others) {
+      cluster.setBroken(isolated, id, true);
+      cluster.sim.setLink(operatorHost, id, { delayMs: 20 });
+    }
+    await cluster.sim.pause(2 * steadyMs);
+
+    for (const list of [
+      await cluster.json('partitions'),
+      JSON.parse(await cluster.run('partitions', '--format', 'json'))
+    ])
+      assert.deepEqual(
+        list.filter(x => !others.includes(x.leader)),
+        []
+      );
+    for (const line of [`actors ${ash}`, 'top'])
+      assert.deepEqual((await cluster.json(line)).unreached, [isolated], line);
+    assert.match(await cluster.shell('supervisors'), new RegExp(`not responding: ${isolated}\\.`, 'u'));
+    assert.match(await cluster.shell(`inspect ${ash}`), /ash/u);
+    for (const id of others) {
+      await cluster.shell(`pin ${ash} ${id}`);
+      assert.equal((await cluster.state()).leader, id);
+    }
+    await cluster.refuses(`pin ${ash} ${isolated}`, /is unreachable/u);
   });
 
   test('a node without a replica gets one from its own zone, and its removal cancels the pin', async t => {
