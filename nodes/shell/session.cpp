@@ -142,7 +142,7 @@ std::optional<std::string> session::news() {
   auto connected = access_->connected();
   auto before = node_;
   auto stays = std::ranges::find(connected, before) != connected.end();
-  node_ = connected.empty() ? 0 : connected.front();
+  node_ = stays ? before : connected.empty() ? 0 : connected.front();
   if (cluster_.empty() && node_ != 0) {
     if (auto map = nodes::read_map(*access_))
       cluster_ = map->cluster();
@@ -153,8 +153,6 @@ std::optional<std::string> session::news() {
   if (node_ == 0)
     return "Lost the connection to " + nodes::node_name(before)
            + ", and no other node is reachable. Retrying.";
-  if (stays)
-    return "Now connected to " + nodes::node_name(node_) + '.';
   if (before == 0)
     return known_.empty() ? std::nullopt
                           : std::optional{"Reconnected to " + nodes::node_name(node_) + '.'};
