@@ -1,6 +1,6 @@
 #include "server/demo/cluster_demo.hpp"
 
-#include "nodes/access/cluster_questions.hpp"
+#include "nodes/access/connect_access.hpp"
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/access/local_cluster.hpp"
 #include "nodes/command_line/serving/end_signals.hpp"
@@ -189,17 +189,11 @@ private:
     nodes::progress display{stderr};
     nodes::pyramid_player player{*access_,     leagues_, std::move(*model),
                                  season_.seed, pace,     display};
-    return player
-      .open()
-      // Every actor then has a snapshot to restart from, however few records it has written.
-      .and_then([this] {
-        return nodes::cluster_questions{*access_, "demo"}.snapshot();
-      })
-      .and_then([&](const auto&) {
-        visitors_.emplace(*access_, leagues_.pyramid);
-        print_instructions();
-        return player.play_season();
-      });
+    return player.open().and_then([&] {
+      visitors_.emplace(*access_, leagues_.pyramid);
+      print_instructions();
+      return player.play_season();
+    });
   }
 
   /// Plays the same season within this process, in a data directory of its own.

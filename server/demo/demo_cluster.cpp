@@ -23,10 +23,11 @@ namespace touchline::demo {
 
 namespace {
 
-/// Actors stay in memory so that `top` lists them, and have a recent snapshot to restart from.
+/// Actors stay in memory so that `top` lists them. They have a snapshot to restart from, however
+/// few records they have written.
 constexpr std::string_view demo_settings = R"(touchline {
   data-directory = "."
-  snapshot-every = 8
+  snapshot-every = 1
   idle-timeout = 1h
 }
 caf {

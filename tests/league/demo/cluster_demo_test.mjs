@@ -88,6 +88,9 @@ describe('the cluster demo', { concurrency: 2 }, () => {
     assert.equal(restart.has_restarted, true);
     assert.ok(restart.snapshot_position > 0);
     assert.ok((await demo.shell('supervisors')).includes(arsenal));
+    // A snapshot does not depend on when an actor was created, or on whether it was in memory then.
+    await demo.shell('send team.create league=town.1 name=ash');
+    assert.match(await demo.shell('fail team/town/ash'), /restarted it from its snapshot/u);
     // Nothing sends messages to this one.
     const account = 'identity/england/arsenal-fc';
     await demo.shell(`passivate ${account}`).catch(error => assert.match(error.message, /not in memory/u));
