@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { describe, test } from 'node:test';
-import { eventually } from '../../support/cluster/real_cluster.mjs';
+import { eventually, keepingIdleActors } from '../../support/cluster/real_cluster.mjs';
 import { ShopCluster } from '../../support/cluster/shop_cluster.mjs';
 
 const json = async (shop, line) => JSON.parse(await shop.shell(line, 'json'));
@@ -203,7 +203,7 @@ describe('commands for many', { concurrency: 3 }, () => {
     ['dead-letters retry takes a pattern, can be interrupted, and keeps within the restart intensity', retriesLetters]
   ])
     test(name, async context => {
-      const shop = new ShopCluster();
+      const shop = new ShopCluster(keepingIdleActors);
       context.after(() => shop.stop());
       await shop.launch(1);
       await run(shop);

@@ -1,13 +1,13 @@
 // The bank on three nodes, with idle accounts and one that receives deposits without a pause.
 import assert from 'node:assert/strict';
-import { longTokenMs, pause, RealCluster } from './real_cluster.mjs';
+import { keepingIdleActors, longTokenMs, pause, RealCluster } from './real_cluster.mjs';
 
 const password = 'a long enough password';
 const idleAccounts = 60;
 
 export class BusyBank extends RealCluster {
   constructor() {
-    super({ name: 'busy-bank', front: '', program: 'bank' });
+    super({ name: 'busy-bank', front: '', program: 'bank', edit: keepingIdleActors });
     /** The account that gets the deposits. */
     this.busiest = 'hot';
     this.isStopping = false;

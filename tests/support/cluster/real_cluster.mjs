@@ -21,6 +21,9 @@ export async function eventually(isTrue, what, patienceMs = 60000) {
 /** For the tokens of long tests, which on a slow machine can outlast the default of 15 minutes. */
 export const longTokenMs = 3600000;
 
+/** An `edit` for tests that expect idle actors to be in memory, however slow the machine is. */
+export const keepingIdleActors = text => text.replace('touchline {', 'touchline {\n  idle-timeout = 1h');
+
 export class RealCluster {
   /**
    * `front` is what its section says beside the address; `program` is in the build folder. `edit`

@@ -14,12 +14,12 @@ export class ShopCluster extends RealCluster {
   /** The service's immediate answer to an attempt. Without one, the attempt waits for its `answer`. */
   answerTo = () => undefined;
 
-  constructor() {
+  constructor(edit = text => text) {
     super({
       name: 'shop',
       program: 'effects_shop',
       front: '',
-      edit: text => `${text}effects {\n  api-key-file = "api.key"\n}\n`,
+      edit: text => `${edit(text)}effects {\n  api-key-file = "api.key"\n}\n`,
       environmentOf: () => ({ SHOP_SERVICE: this.path('service') })
     });
     this.saveKey(`${apiKey}\n`);

@@ -1,10 +1,10 @@
 // An operator pins an actor in the shell of a real cluster.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { eventually, RealCluster } from '../../../support/cluster/real_cluster.mjs';
+import { eventually, keepingIdleActors, RealCluster } from '../../../support/cluster/real_cluster.mjs';
 
 test('`pin` moves an actor, lists what moves with it, and shows in `partitions`', { timeout: 180000 }, async t => {
-  const cluster = new RealCluster({ name: 'pin' });
+  const cluster = new RealCluster({ name: 'pin', edit: keepingIdleActors });
   t.after(() => cluster.stop());
   await cluster.start(3);
   await cluster.untilFormed();
