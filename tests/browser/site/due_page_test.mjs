@@ -361,7 +361,7 @@ for (const place of ['due', 'referee'])
     assert.equal(await note.count(), 1, 'the form is still open');
     await button(card, 'Send report').click();
     await becomes(async () => (await x.desk(u12)).sheets.map(y => y.text), ['No corner flags.']);
-    assert.deepEqual(await x.scorers(u12, 1), ['ash-u12: Cleo Ash']);
+    await becomes(() => x.scorers(u12, 1), ['ash-u12: Cleo Ash']);
   });
 
 test("a club's unsent scorers stay when the opponents' report moves the card, but not once discarded", async () => {
