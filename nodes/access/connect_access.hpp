@@ -64,8 +64,8 @@ public:
   /// The actor for a `query_client`.
   virtual const caf::actor& query_relay() const noexcept = 0;
 
-  /// The ids of the connected nodes. The first gets the requests that any node can answer. It is
-  /// the one with the oldest connection, unless that one is cut off from the others.
+  /// The ids of the connected nodes. The first gets the requests that any node can answer. A
+  /// node that sees far fewer leaders than another moves to the end.
   virtual std::vector<uint32_t> connected() = 0;
 };
 

@@ -176,8 +176,8 @@ void client_actor::learn(const news_input& x) {
   route();
 }
 
-/// A node that is cut off would describe a healthy cluster as having no leaders. The margin keeps
-/// the order during ordinary elections.
+/// A node that is cut off would describe a healthy cluster as having no leaders. The order can
+/// also change while many partitions elect leaders at once.
 void client_actor::put_cut_off_nodes_last() {
   size_t most = 0;
   for (const auto& [node, led] : led_for_)
