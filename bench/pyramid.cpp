@@ -4,7 +4,7 @@
 //   bench_pyramid [SEASONS] [SEED]
 #include "bench/bench_node.hpp"
 #include "nodes/telemetry/resident_memory.hpp"
-#include "server/seasons/progress.hpp"
+#include "server/shared/terminal/progress.hpp"
 #include "server/simulation/pyramid_player.hpp"
 #include "tests/support/paths.hpp"
 

@@ -1,6 +1,7 @@
-# server/: the league's program. league_application.cpp assembles it from the contexts and these folders. Each folder may include only
-# those before it here.
-set(layers settings views history forecasts seasons imports simulation money mail alerts deletion exports pages people retention sign_up entries push effects routes demo shell commands)
+# server/: the league's program, with a folder for each feature. league_application.cpp and program/ assemble it. Each folder may
+# include only those before it here.
+set(layers shared quotas accounts seasons history league_data imports forecasts exports simulation money mail alerts deletion site people retention sign_up entries push demo program)
+set(shared_layers settings formats structure reads email gateway terminal)
 
 # The league's part of web/. nodes/front embeds the rest.
 file(GLOB_RECURSE page_files RELATIVE ${PROJECT_SOURCE_DIR}/web CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/*)
@@ -14,29 +15,36 @@ set(english_leagues ${CMAKE_CURRENT_BINARY_DIR}/english_leagues.cpp)
 configure_file(demo/english_leagues.cpp.in ${english_leagues} @ONLY)
 
 # The rows of the views.
-file(GLOB row_protos RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS views/*.proto)
+file(GLOB_RECURSE row_protos RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS *.proto)
 touchline_protos(view_protos ${row_protos})
 target_link_libraries(touchline_view_protos PUBLIC touchline_context_protos touchline_erasure_protos)
 
 touchline_batch(hot .)
-touchline_batch(hot routes/league_hooks routes/league_services routes/access)
+touchline_batch(hot shared/structure/league_structure shared/gateway/listed_league shared/gateway/league_directory site/league_search)
+touchline_batch(hot program/league_hooks shared/gateway)
 touchline_batch(hot simulation/drawn_result simulation/pyramid_model simulation/pyramid_player simulation/cup_player
-  seasons/season_client seasons/season_messages simulation/simulated_seasons)
-touchline_batch(hot views/league_structure routes/site/listed_league routes/site/league_directory routes/site/league_search)
+  shared/reads/season_client seasons/season_messages simulation/simulated_seasons)
+touchline_batch(cold alerts shared/email/direct_mailer shared/email/league_sender shared/email/mail_metrics
+  shared/email/smtp_connection shared/email/smtp_reply)
+touchline_batch(cold exports/event_export exports/export_command_line forecasts/forecast_command history/audit/audit_command
+  imports/requests/import_questions imports/requests/reading_options people/requests/mention_lines people/requests/person_commands
+  people/requests/person_erase_command seasons/schedules/fixtures_command demo/demo_command program/league_commands
+  program/league_help simulation/commands)
+touchline_batch(cold history/minute_command seasons/cup_family seasons/league_family program/league_shell program/message_examples
+  demo shared/settings)
+touchline_batch(cold mail deletion retention sign_up program/league_effects)
+touchline_batch(cold entries)
+touchline_batch(cold push)
+touchline_batch(warm shared/formats shared/structure shared/reads shared/email shared/terminal quotas people/people_view)
+touchline_batch(warm seasons seasons/schedules)
 touchline_batch(warm history/tenant_entries)
+touchline_batch(warm history history/audit)
 touchline_batch(warm imports imports/reports)
 touchline_batch(warm imports/divisions imports/cups)
-touchline_batch(warm routes/site pages)
-touchline_batch(warm routes/seasons routes/history routes/quotas)
-touchline_batch(warm routes routes/people)
-touchline_batch(warm people exports)
-touchline_batch(warm money routes/money)
-touchline_batch(cold mail deletion retention sign_up effects)
-touchline_batch(cold alerts)
-touchline_batch(cold entries routes/entries)
-touchline_batch(cold push routes/push)
-touchline_batch(cold commands)
-touchline_batch(cold shell demo settings)
+touchline_batch(warm site site/pages)
+touchline_batch(warm history/queries imports/requests exports)
+touchline_batch(warm accounts league_data people/requests program)
+touchline_batch(warm people people/exports)
 touchline_library(server HEADERS league LEVEL warm EXCEPT ^main\\.cpp$ GENERATED ${page_content} ${english_leagues}
   LINKS touchline_view_protos touchline_contexts touchline_command_line date::date-tz)
 set_property(SOURCE ${CMAKE_CURRENT_BINARY_DIR}/Unity/unity_hot_server_top_cxx.cxx

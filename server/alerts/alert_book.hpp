@@ -1,7 +1,7 @@
 // Decides when the operator is emailed about a problem. It has no clock and does no I/O.
 #pragma once
 
-#include "server/settings/mail_settings.hpp"
+#include "server/shared/settings/mail_settings.hpp"
 
 #include <compare>
 #include <cstddef>

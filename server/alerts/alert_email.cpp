@@ -2,7 +2,7 @@
 
 #include "nodes/cluster/health/problem_board.hpp"
 #include "nodes/cluster/health/troubles.hpp"
-#include "server/mail/header_text.hpp"
+#include "server/shared/email/header_text.hpp"
 
 #include <fmt/format.h>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "server/alerts/alert_book.hpp"
-#include "server/mail/letter.hpp"
+#include "server/shared/email/letter.hpp"
 
 #include <cstdint>
 #include <string>

@@ -8,8 +8,8 @@
 #include "nodes/telemetry/shown_metrics.hpp"
 #include "server/alerts/alert_email.hpp"
 #include "server/alerts/alert_file.hpp"
-#include "server/mail/smtp_connection.hpp"
-#include "server/settings/league_settings.hpp"
+#include "server/shared/email/smtp_connection.hpp"
+#include "server/shared/settings/league_settings.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -4,7 +4,7 @@
 #include "nodes/command_line/serving/described_cluster.hpp"
 #include "nodes/command_line/serving/launcher.hpp"
 #include "nodes/shell/command_families.hpp"
-#include "server/seasons/progress.hpp"
+#include "server/shared/terminal/progress.hpp"
 
 #include <fmt/format.h>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "messages/league/competitions/cups.hpp"
-#include "server/seasons/season_client.hpp"
+#include "server/shared/reads/season_client.hpp"
 
 #include <chrono>
 

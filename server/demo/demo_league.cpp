@@ -14,7 +14,7 @@
 #include "server/demo/demo_season.hpp"
 #include "server/demo/demo_teams.hpp"
 #include "server/seasons/league_season.hpp"
-#include "server/seasons/schedule_draft.hpp"
+#include "server/seasons/schedules/schedule_draft.hpp"
 
 #include <fmt/format.h>
 

@@ -3,7 +3,7 @@
 
 #include "nodes/access/league_access.hpp"
 #include "nodes/access/periodic_thread.hpp"
-#include "server/settings/pyramid_configuration.hpp"
+#include "server/shared/settings/pyramid_configuration.hpp"
 
 #include <string>
 #include <vector>

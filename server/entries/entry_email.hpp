@@ -2,7 +2,7 @@
 #pragma once
 
 #include "messages/league/entries/entry_applications.hpp"
-#include "server/mail/direct_mailer.hpp"
+#include "server/shared/email/direct_mailer.hpp"
 
 #include <string_view>
 

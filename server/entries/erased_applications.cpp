@@ -3,7 +3,7 @@
 #include "actors/league/entries/erased_applicant.hpp"
 #include "messages/runtime/deletion.hpp"
 #include "nodes/access/ask_entity.hpp"
-#include "server/views/entry_views.hpp"
+#include "server/shared/structure/entry_views.hpp"
 
 #include <google/protobuf/empty.pb.h>
 

@@ -4,7 +4,7 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/values.hpp"
 #include "server/exports/league_rows.hpp"
-#include "server/history/kick_off.hpp"
+#include "server/shared/formats/kick_off.hpp"
 #include "text/text_direction.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 
 #include "league/files/formats/workbook.hpp"
 #include "server/exports/people_sheet.hpp"
-#include "server/mail/email_language.hpp"
+#include "server/shared/formats/email_language.hpp"
 
 #include <utility>
 

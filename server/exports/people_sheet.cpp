@@ -3,8 +3,8 @@
 #include "league/files/tables/point_decisions.hpp"
 #include "league/files/tables/setting_rows.hpp"
 #include "league/rules/rules.hpp"
-#include "server/history/field_labels.hpp"
-#include "server/mail/email_language.hpp"
+#include "server/shared/formats/field_labels.hpp"
+#include "server/shared/formats/email_language.hpp"
 
 #include <algorithm>
 #include <cstdlib>

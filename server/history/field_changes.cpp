@@ -8,7 +8,7 @@
 #include "messages/league/matches/grounds.hpp"
 #include "messages/league/matches/match_desk.hpp"
 #include "messages/league/privacy/committee.hpp"
-#include "server/history/field_labels.hpp"
+#include "server/shared/formats/field_labels.hpp"
 
 #include <google/protobuf/text_format.h>
 #include <google/protobuf/util/message_differencer.h>

@@ -6,7 +6,7 @@
 #include "messages/runtime/text.hpp"
 #include "server/history/history_log.hpp"
 #include "server/history/history_text.hpp"
-#include "server/history/known_seasons.hpp"
+#include "server/shared/reads/known_seasons.hpp"
 #include "server/history/undo_tracker.hpp"
 #include "touchline/entity.hpp"
 

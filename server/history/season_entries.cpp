@@ -10,7 +10,7 @@
 #include "server/history/change_stream.hpp"
 #include "server/history/cup_entries.hpp"
 #include "server/history/history_log.hpp"
-#include "server/history/privacy_facts.hpp"
+#include "server/shared/reads/privacy_facts.hpp"
 #include "server/history/season_facts.hpp"
 
 #include <algorithm>

@@ -11,8 +11,8 @@
 #include "messages/runtime/header.hpp"
 #include "server/imports/import_teams.hpp"
 #include "server/imports/rehearsal.hpp"
-#include "server/seasons/optional_reads.hpp"
-#include "server/seasons/team_manager_reads.hpp"
+#include "server/shared/reads/optional_reads.hpp"
+#include "server/shared/reads/team_manager_reads.hpp"
 
 #include <algorithm>
 #include <map>

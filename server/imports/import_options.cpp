@@ -5,7 +5,7 @@
 #include "league/files/tables/column_names.hpp"
 #include "league/files/tables/sheet_layout.hpp"
 #include "league/names/listed_words.hpp"
-#include "server/history/kick_off.hpp"
+#include "server/shared/formats/kick_off.hpp"
 
 #include <algorithm>
 #include <array>

@@ -7,7 +7,7 @@
 #include "league/files/file_errors.hpp"
 #include "league/files/file_text.hpp"
 #include "messages/runtime/text.hpp"
-#include "server/history/kick_off.hpp"
+#include "server/shared/formats/kick_off.hpp"
 
 #include <google/protobuf/util/json_util.h>
 

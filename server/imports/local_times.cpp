@@ -2,7 +2,7 @@
 
 #include "league/files/dates/calendar_days.hpp"
 #include "league/files/dates/written_day.hpp"
-#include "server/history/kick_off.hpp"
+#include "server/shared/formats/kick_off.hpp"
 
 #include <date/tz.h>
 

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "server/imports/import_plan.hpp"
-#include "server/seasons/pace.hpp"
-#include "server/seasons/progress.hpp"
-#include "server/seasons/season_client.hpp"
+#include "server/shared/terminal/pace.hpp"
+#include "server/shared/terminal/progress.hpp"
+#include "server/shared/reads/season_client.hpp"
 
 #include <functional>
 #include <string>

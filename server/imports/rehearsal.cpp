@@ -6,7 +6,7 @@
 #include "actors/league/team_manager/team_manager.hpp"
 #include "nodes/front/client/written_records.hpp"
 #include "nodes/records/stored_state.hpp"
-#include "server/seasons/schedule_phrases.hpp"
+#include "server/shared/formats/schedule_phrases.hpp"
 
 #include <set>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "league/files/interpretation.hpp"
-#include "server/seasons/season_client.hpp"
+#include "server/shared/reads/season_client.hpp"
 
 #include <string>
 #include <vector>

@@ -3,11 +3,11 @@
 #include "actors/league/season_rules.hpp"
 #include "league/files/season_label.hpp"
 #include "nodes/front/client/written_records.hpp"
-#include "server/history/known_seasons.hpp"
+#include "server/shared/reads/known_seasons.hpp"
 #include "server/imports/import_teams.hpp"
 #include "server/imports/local_times.hpp"
 #include "server/imports/planned_rows.hpp"
-#include "server/seasons/schedule_phrases.hpp"
+#include "server/shared/formats/schedule_phrases.hpp"
 
 #include <algorithm>
 #include <cstdlib>

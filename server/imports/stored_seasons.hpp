@@ -2,7 +2,7 @@
 #pragma once
 
 #include "server/imports/import_plan.hpp"
-#include "server/seasons/optional_reads.hpp"
+#include "server/shared/reads/optional_reads.hpp"
 
 #include <optional>
 #include <string>

@@ -1,7 +1,7 @@
 #include "server/mail/email_section.hpp"
 
 #include "messages/league/matches/match_rules.hpp"
-#include "server/mail/match_text.hpp"
+#include "server/shared/email/match_text.hpp"
 
 #include <algorithm>
 #include <utility>

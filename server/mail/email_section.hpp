@@ -2,7 +2,7 @@
 #pragma once
 
 #include "messages/league/administration/mail.hpp"
-#include "server/mail/league_news.hpp"
+#include "server/shared/email/league_news.hpp"
 #include "touchline/phrase.hpp"
 
 #include <cstdint>

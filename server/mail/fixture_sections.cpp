@@ -4,7 +4,7 @@
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "server/mail/item_sections.hpp"
-#include "server/mail/match_text.hpp"
+#include "server/shared/email/match_text.hpp"
 
 #include <algorithm>
 

@@ -5,10 +5,10 @@
 #include "messages/league/administration/mail.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "server/mail/email_section.hpp"
-#include "server/mail/league_news.hpp"
-#include "server/mail/letter.hpp"
+#include "server/shared/email/league_news.hpp"
+#include "server/shared/email/letter.hpp"
 #include "server/mail/security_notice.hpp"
-#include "server/settings/mail_settings.hpp"
+#include "server/shared/settings/mail_settings.hpp"
 
 #include <tl/expected.hpp>
 

@@ -7,7 +7,7 @@
 #include "nodes/access/league_access.hpp"
 #include "nodes/security/password.hpp"
 #include "server/mail/letter_writer.hpp"
-#include "server/mail/smtp_connection.hpp"
+#include "server/shared/email/smtp_connection.hpp"
 #include "touchline/effect.hpp"
 
 #include <spdlog/spdlog.h>

@@ -4,8 +4,8 @@
 
 #include "messages/league/administration/hosting.hpp"
 #include "nodes/command_line/serving/background_tasks.hpp"
-#include "server/mail/mail_metrics.hpp"
-#include "server/settings/mail_settings.hpp"
+#include "server/shared/email/mail_metrics.hpp"
+#include "server/shared/settings/mail_settings.hpp"
 
 #include <cstdint>
 #include <stop_token>

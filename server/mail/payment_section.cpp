@@ -1,8 +1,8 @@
 // The reminder that a club owes its league money.
 #include "league/files/formats/currency.hpp"
 #include "server/mail/item_sections.hpp"
-#include "server/mail/match_text.hpp"
-#include "server/money/entry_text.hpp"
+#include "server/shared/email/match_text.hpp"
+#include "server/shared/formats/entry_text.hpp"
 
 #include <algorithm>
 #include <sstream>

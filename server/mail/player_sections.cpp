@@ -2,8 +2,8 @@
 #include "league/files/formats/currency.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "server/mail/item_sections.hpp"
-#include "server/mail/match_text.hpp"
-#include "server/seasons/suspended_offers.hpp"
+#include "server/shared/email/match_text.hpp"
+#include "server/shared/reads/suspended_offers.hpp"
 
 #include <nlohmann/json.hpp>
 

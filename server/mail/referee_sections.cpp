@@ -1,7 +1,7 @@
 // Emails to referees, and to the league about them.
 #include "messages/league/matches/match_rules.hpp"
 #include "server/mail/item_sections.hpp"
-#include "server/mail/match_text.hpp"
+#include "server/shared/email/match_text.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 // the only recipients.
 #include "messages/league/matches/match_rules.hpp"
 #include "server/mail/item_sections.hpp"
-#include "server/mail/match_text.hpp"
+#include "server/shared/email/match_text.hpp"
 
 #include <algorithm>
 

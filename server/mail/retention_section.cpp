@@ -1,6 +1,6 @@
 // The notice that people are due to be erased. It names nobody, because an email cannot be erased.
 #include "server/mail/item_sections.hpp"
-#include "server/mail/match_text.hpp"
+#include "server/shared/email/match_text.hpp"
 
 #include <algorithm>
 #include <vector>

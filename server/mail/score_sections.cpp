@@ -2,7 +2,7 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
 #include "server/mail/item_sections.hpp"
-#include "server/mail/match_text.hpp"
+#include "server/shared/email/match_text.hpp"
 
 #include <algorithm>
 

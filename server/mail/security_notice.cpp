@@ -3,7 +3,7 @@
 #include "actors/runtime/identity/identity.pb.h"
 #include "messages/runtime/record.pb.h"
 #include "messages/runtime/second_factor.hpp"
-#include "server/mail/match_text.hpp"
+#include "server/shared/email/match_text.hpp"
 
 #include <optional>
 

@@ -2,8 +2,8 @@
 #include "actors/league/calendar.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "server/mail/fixture_sections.hpp"
-#include "server/mail/match_text.hpp"
-#include "server/seasons/table_format.hpp"
+#include "server/shared/email/match_text.hpp"
+#include "server/shared/formats/table_format.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -4,7 +4,7 @@
 #include "league/bank/bank_matching.hpp"
 #include "league/files/formats/currency.hpp"
 #include "server/imports/import_plan.hpp"
-#include "server/money/entry_text.hpp"
+#include "server/shared/formats/entry_text.hpp"
 
 #include <algorithm>
 #include <chrono>

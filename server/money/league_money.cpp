@@ -1,6 +1,6 @@
 #include "server/money/league_money.hpp"
 
-#include "server/money/entry_text.hpp"
+#include "server/shared/formats/entry_text.hpp"
 
 #include <algorithm>
 #include <set>

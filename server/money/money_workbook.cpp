@@ -2,7 +2,7 @@
 
 #include "league/files/formats/currency.hpp"
 #include "league/files/formats/workbook.hpp"
-#include "server/money/entry_text.hpp"
+#include "server/shared/formats/entry_text.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "server/people/person.hpp"
-#include "server/views/people_rows.pb.h"
+#include "server/people/people_rows.pb.h"
 
 #include <map>
 #include <set>

@@ -5,7 +5,7 @@
 #include "actors/league/team_manager/team_manager.pb.h"
 #include "messages/league/privacy/removed_person.hpp"
 #include "server/people/account_holders.hpp"
-#include "server/views/league_view.hpp"
+#include "server/shared/structure/league_view.hpp"
 
 namespace touchline::people {
 

@@ -3,7 +3,7 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "server/people/account_holders.hpp"
-#include "server/views/people_view.hpp"
+#include "server/people/people_view.hpp"
 
 #include <algorithm>
 #include <array>

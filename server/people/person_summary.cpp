@@ -7,7 +7,7 @@
 #include "messages/runtime/person_matcher.hpp"
 #include "server/people/applications.hpp"
 #include "server/people/person_query.hpp"
-#include "server/views/people_view.hpp"
+#include "server/people/people_view.hpp"
 
 #include <algorithm>
 

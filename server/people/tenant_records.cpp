@@ -2,7 +2,7 @@
 
 #include "actors/runtime/partitions/storage_refusal.hpp"
 #include "nodes/erasure/parallel_scan.hpp"
-#include "server/views/people_view.hpp"
+#include "server/people/people_view.hpp"
 
 namespace touchline::people {
 

@@ -3,7 +3,7 @@
 
 #include "messages/runtime/error.hpp"
 #include "nodes/erasure/trace_index.hpp"
-#include "server/views/people_rows.pb.h"
+#include "server/people/people_rows.pb.h"
 
 #include <map>
 #include <optional>

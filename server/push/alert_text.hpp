@@ -3,7 +3,7 @@
 
 #include "messages/league/privacy/shown_people.hpp"
 #include "messages/league/push/push.hpp"
-#include "server/mail/league_news.hpp"
+#include "server/shared/email/league_news.hpp"
 #include "touchline/phrase.hpp"
 
 #include <cstddef>

@@ -5,7 +5,7 @@
 #include "messages/league/push/push.hpp"
 #include "nodes/command_line/serving/background_tasks.hpp"
 #include "nodes/security/identity_key.hpp"
-#include "server/settings/push_settings.hpp"
+#include "server/shared/settings/push_settings.hpp"
 
 #include <caf/telemetry/metric_registry.hpp>
 

@@ -5,7 +5,7 @@
 #include "messages/league/pyramid.hpp"
 #include "server/seasons/clashes.hpp"
 #include "server/seasons/league_season.hpp"
-#include "server/seasons/schedule_phrases.hpp"
+#include "server/shared/formats/schedule_phrases.hpp"
 
 #include <algorithm>
 #include <set>

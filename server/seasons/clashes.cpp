@@ -8,7 +8,7 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
 #include "server/seasons/closures.hpp"
-#include "server/seasons/schedule_phrases.hpp"
+#include "server/shared/formats/schedule_phrases.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -8,7 +8,7 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/matches/match_sheets.hpp"
 #include "messages/league/pyramid.hpp"
-#include "server/seasons/optional_reads.hpp"
+#include "server/shared/reads/optional_reads.hpp"
 
 #include <algorithm>
 #include <map>

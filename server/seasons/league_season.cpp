@@ -15,8 +15,8 @@
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 #include "server/seasons/clashes.hpp"
-#include "server/seasons/optional_reads.hpp"
-#include "server/seasons/undescribed_divisions.hpp"
+#include "server/shared/reads/optional_reads.hpp"
+#include "server/shared/reads/undescribed_divisions.hpp"
 
 #include <algorithm>
 #include <map>

@@ -3,7 +3,7 @@
 
 #include "messages/league/administration/joining.hpp"
 #include "messages/league/administration/leagues.hpp"
-#include "server/seasons/optional_reads.hpp"
+#include "server/shared/reads/optional_reads.hpp"
 
 #include <vector>
 

@@ -7,7 +7,7 @@
 #include "nodes/front/client/written_records.hpp"
 #include "nodes/records/stream_folds.hpp"
 #include "server/seasons/rollover_preview.hpp"
-#include "server/seasons/schedule_phrases.hpp"
+#include "server/shared/formats/schedule_phrases.hpp"
 
 #include <map>
 #include <memory>

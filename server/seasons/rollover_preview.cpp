@@ -11,7 +11,7 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/front/client/written_records.hpp"
 #include "nodes/records/stored_state.hpp"
-#include "server/seasons/schedule_phrases.hpp"
+#include "server/shared/formats/schedule_phrases.hpp"
 
 namespace touchline::nodes {
 

@@ -8,7 +8,7 @@
 #include "messages/league/matches/grounds.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
-#include "server/seasons/team_manager_reads.hpp"
+#include "server/shared/reads/team_manager_reads.hpp"
 
 #include <algorithm>
 #include <set>

@@ -3,7 +3,7 @@
 
 #include "messages/league/matches/calendars.hpp"
 #include "messages/league/matches/schedules.hpp"
-#include "server/seasons/optional_reads.hpp"
+#include "server/shared/reads/optional_reads.hpp"
 
 #include <optional>
 #include <string>

@@ -9,7 +9,7 @@
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/values.hpp"
 #include "messages/runtime/error.hpp"
-#include "server/settings/league_settings.hpp"
+#include "server/shared/settings/league_settings.hpp"
 
 #include <tl/expected.hpp>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "nodes/command_line/serving/background_tasks.hpp"
-#include "server/settings/mail_settings.hpp"
+#include "server/shared/settings/mail_settings.hpp"
 
 namespace touchline::nodes {
 

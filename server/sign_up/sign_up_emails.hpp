@@ -4,7 +4,7 @@
 
 #include "messages/league/administration/sign_up.hpp"
 #include "messages/runtime/accounts.hpp"
-#include "server/mail/direct_mailer.hpp"
+#include "server/shared/email/direct_mailer.hpp"
 
 namespace touchline::mail {
 

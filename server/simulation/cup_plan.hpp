@@ -3,7 +3,7 @@
 
 #include "messages/league/competitions/cups.hpp"
 #include "messages/league/matches/fixtures.hpp"
-#include "server/settings/pyramid_configuration.hpp"
+#include "server/shared/settings/pyramid_configuration.hpp"
 
 #include <string>
 #include <vector>

@@ -3,7 +3,7 @@
 
 #include "actors/league/cups/cup_model.hpp"
 #include "messages/league/competitions/cups.hpp"
-#include "server/seasons/season_client.hpp"
+#include "server/shared/reads/season_client.hpp"
 #include "server/simulation/pyramid_model.hpp"
 #include "server/simulation/pyramid_report.hpp"
 

@@ -4,7 +4,7 @@
 #include "actors/league/stats_manager/stats_manager.pb.h"
 #include "messages/league/competitions/tables.hpp"
 #include "nodes/records/stored_state.hpp"
-#include "server/history/audit.hpp"
+#include "server/history/audit/audit.hpp"
 #include "server/simulation/league_workload.hpp"
 
 namespace touchline::simulated {

@@ -3,7 +3,7 @@
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/clubs/transfers.hpp"
 #include "messages/league/values.hpp"
-#include "server/history/audit.hpp"
+#include "server/history/audit/audit.hpp"
 
 #include <map>
 

@@ -1,8 +1,8 @@
 // Holds what the actors have stored of a simulated pyramid against what was played.
 #pragma once
 
-#include "server/seasons/season_client.hpp"
-#include "server/settings/pyramid_configuration.hpp"
+#include "server/shared/reads/season_client.hpp"
+#include "server/shared/settings/pyramid_configuration.hpp"
 #include "server/simulation/pyramid_model.hpp"
 #include "storage/store.hpp"
 

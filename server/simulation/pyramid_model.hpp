@@ -7,7 +7,7 @@
 #include "league/simulation/club_fortunes.hpp"
 #include "league/simulation/squad_life.hpp"
 #include "messages/league/values.hpp"
-#include "server/settings/pyramid_configuration.hpp"
+#include "server/shared/settings/pyramid_configuration.hpp"
 #include "server/simulation/drawn_result.hpp"
 
 #include <tl/expected.hpp>

@@ -3,7 +3,7 @@
 
 #include "messages/league/competitions/tables.hpp"
 #include "messages/league/matches/fixtures.hpp"
-#include "server/seasons/table_format.hpp"
+#include "server/shared/formats/table_format.hpp"
 
 #include <optional>
 #include <string>

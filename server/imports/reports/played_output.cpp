@@ -1,7 +1,7 @@
 #include "server/imports/reports/played_output.hpp"
 
-#include "server/seasons/cup_output.hpp"
-#include "server/seasons/table_format.hpp"
+#include "server/shared/formats/cup_output.hpp"
+#include "server/shared/formats/table_format.hpp"
 
 #include <nlohmann/json.hpp>
 

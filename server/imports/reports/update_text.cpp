@@ -1,7 +1,7 @@
 #include "server/imports/reports/update_text.hpp"
 
 #include "league/files/season_label.hpp"
-#include "server/seasons/cup_output.hpp"
+#include "server/shared/formats/cup_output.hpp"
 #include "text/counted.hpp"
 
 #include <nlohmann/json.hpp>

@@ -2,7 +2,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "messages/league/competitions/tables.hpp"
-#include "server/seasons/table_format.hpp"
+#include "server/shared/formats/table_format.hpp"
 
 using namespace touchline;
 using namespace touchline::nodes;

@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "server/seasons/pace.hpp"
+#include "server/shared/terminal/pace.hpp"
 
 #include <chrono>
 #include <thread>

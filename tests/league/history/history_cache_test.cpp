@@ -4,7 +4,7 @@
 
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
 #include "actors/league/team_manager/team_manager.pb.h"
-#include "server/history/known_seasons.hpp"
+#include "server/shared/reads/known_seasons.hpp"
 #include "server/history/league_history.hpp"
 #include "server/history/minute_book.hpp"
 #include "storage/streams/memory_store.hpp"

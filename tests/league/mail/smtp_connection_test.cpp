@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "server/mail/smtp_connection.hpp"
+#include "server/shared/email/smtp_connection.hpp"
 #include "tests/support/free_port.hpp"
 #include "tests/support/mail/mail_server.hpp"
 

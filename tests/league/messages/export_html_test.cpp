@@ -5,7 +5,7 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/personal_fields.hpp"
 #include "messages/runtime/record.pb.h"
-#include "server/people/person_export.hpp"
+#include "server/people/exports/person_export.hpp"
 #include "tests/support/paths.hpp"
 
 #include <google/protobuf/descriptor.h>
@@ -125,7 +125,7 @@ BOOST_AUTO_TEST_CASE(every_stored_field_about_a_person_has_words) {
         static const std::regex fallback{"Other (entries|detail| )"};
         BOOST_TEST((!has_internal_name(text) && !std::regex_search(text, fallback)),
                    "Add " << field->full_name() << " = " << value
-                          << " to server/people/record_labels.hpp: " << text);
+                          << " to server/people/exports/record_labels.hpp: " << text);
         checked.insert(type->name() + '.' + field->name());
       }
   for (const auto* name : {"Card.kind", "Player.shirt_number", "Reported.number", "Origin.from"})

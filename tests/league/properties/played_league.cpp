@@ -3,7 +3,7 @@
 #include "messages/league/clubs/sponsors.hpp"
 #include "messages/league/clubs/transfers.hpp"
 #include "messages/league/competitions/tables.hpp"
-#include "server/history/audit.hpp"
+#include "server/history/audit/audit.hpp"
 #include "tests/league/properties/stored_streams.hpp"
 
 #include <algorithm>

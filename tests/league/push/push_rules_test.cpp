@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include "actors/league/push/push_limits.hpp"
 #include "actors/league/push/push_queue.hpp"
-#include "server/settings/push_settings.hpp"
+#include "server/shared/settings/push_settings.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -9,7 +9,7 @@
 #include "league/rules/table.hpp"
 #include "server/exports/positions.hpp"
 #include "server/forecasts/forecast_material.hpp"
-#include "server/seasons/table_format.hpp"
+#include "server/shared/formats/table_format.hpp"
 #include "tests/support/actors/played_season.hpp"
 
 #include <nlohmann/json.hpp>

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/league/season_calendar/calendar_check.hpp"
-#include "server/seasons/calendar_proposal.hpp"
+#include "server/seasons/schedules/calendar_proposal.hpp"
 #include "tests/league/scheduling/made_up_leagues.hpp"
 
 using namespace touchline;

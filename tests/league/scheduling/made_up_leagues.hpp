@@ -5,8 +5,8 @@
 
 #include "league/simulation/counter_draw.hpp"
 #include "league/timetable/spoken_dates.hpp"
-#include "server/seasons/planned_league.hpp"
-#include "server/seasons/schedule_draft.hpp"
+#include "server/seasons/schedules/planned_league.hpp"
+#include "server/seasons/schedules/schedule_draft.hpp"
 
 #include <algorithm>
 #include <map>

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "league/timetable/draft_text.hpp"
-#include "server/seasons/wished_list.hpp"
+#include "server/seasons/schedules/wished_list.hpp"
 #include "tests/league/scheduling/made_up_leagues.hpp"
 
 using namespace touchline;

@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "server/seasons/schedule_rearrangement.hpp"
+#include "server/seasons/schedules/schedule_rearrangement.hpp"
 #include "tests/league/scheduling/made_up_leagues.hpp"
 
 using namespace touchline;

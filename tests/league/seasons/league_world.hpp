@@ -15,7 +15,7 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/records/stored_flows.hpp"
-#include "server/history/audit.hpp"
+#include "server/history/audit/audit.hpp"
 #include "server/seasons/rollover_preview.hpp"
 #include "tests/support/actors/routed_calls.hpp"
 

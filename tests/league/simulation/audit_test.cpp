@@ -17,7 +17,7 @@
 #include "messages/league/values.hpp"
 #include "messages/runtime/calls.hpp"
 #include "nodes/records/stored_state.hpp"
-#include "server/history/audit.hpp"
+#include "server/history/audit/audit.hpp"
 #include "tests/support/actors/played_pyramid.hpp"
 #include "tests/support/actors/transfer_league.hpp"
 

@@ -4,7 +4,7 @@
 
 #include "messages/league/competitions/seasons.hpp"
 #include "messages/runtime/accounts.hpp"
-#include "server/history/known_seasons.hpp"
+#include "server/shared/reads/known_seasons.hpp"
 #include "server/history/minute_book.hpp"
 #include "tests/support/actors/test_node.hpp"
 

@@ -2,7 +2,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "nodes/configuration/configuration.hpp"
-#include "server/settings/pyramid_configuration.hpp"
+#include "server/shared/settings/pyramid_configuration.hpp"
 #include "tests/support/league/pyramid_file.hpp"
 
 using namespace touchline;

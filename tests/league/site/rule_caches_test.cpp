@@ -5,8 +5,8 @@
 
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/front/dispatch/gateway.hpp"
-#include "server/routes/access/publications.hpp"
-#include "server/views/rules_view.hpp"
+#include "server/shared/gateway/publications.hpp"
+#include "server/shared/structure/rules_view.hpp"
 #include "tests/support/front/lagging_access.hpp"
 #include "tests/support/temporary_folder.hpp"
 

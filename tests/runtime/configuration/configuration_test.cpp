@@ -3,7 +3,7 @@
 
 #include "nodes/cluster/peers/network.hpp"
 #include "nodes/configuration/configuration.hpp"
-#include "server/settings/league_settings.hpp"
+#include "server/shared/settings/league_settings.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"
 

@@ -3,7 +3,7 @@
 
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/completion.hpp"
-#include "server/shell/league_names.hpp"
+#include "server/shared/terminal/league_names.hpp"
 
 #include <algorithm>
 #include <map>

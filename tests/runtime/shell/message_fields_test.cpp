@@ -7,7 +7,7 @@
 #include "messages/runtime/accounts.hpp"
 #include "nodes/records/message_fields.hpp"
 #include "nodes/shell/words.hpp"
-#include "server/shell/message_examples.hpp"
+#include "server/program/message_examples.hpp"
 
 using namespace touchline;
 using namespace touchline::nodes;

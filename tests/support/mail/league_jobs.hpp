@@ -2,7 +2,7 @@
 #pragma once
 
 #include "nodes/command_line/serving/node_tasks.hpp"
-#include "server/settings/league_settings.hpp"
+#include "server/shared/settings/league_settings.hpp"
 #include "tests/support/mail/mail_server.hpp"
 
 #include <optional>

@@ -14,7 +14,7 @@
 #include "nodes/records/message_json.hpp"
 #include "nodes/security/authentication.hpp"
 #include "server/exports/accept_header.hpp"
-#include "server/routes/seasons/season_import.hpp"
+#include "server/imports/requests/season_import.hpp"
 #include "tests/system/fuzz/fuzz_target.hpp"
 #include "tests/system/fuzz/small_league.hpp"
 

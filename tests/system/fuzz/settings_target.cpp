@@ -8,7 +8,7 @@
 #include "nodes/front/front_configuration.hpp"
 #include "nodes/records/message_fields.hpp"
 #include "nodes/shell/command.hpp"
-#include "server/settings/pyramid_configuration.hpp"
+#include "server/shared/settings/pyramid_configuration.hpp"
 #include "tests/system/fuzz/fuzz_target.hpp"
 
 namespace touchline::fuzz {

@@ -6,7 +6,7 @@
 #include "messages/runtime/trace_context.hpp"
 #include "nodes/front/webhooks/webhook_url.hpp"
 #include "nodes/security/base64.hpp"
-#include "server/mail/smtp_reply.hpp"
+#include "server/shared/email/smtp_reply.hpp"
 #include "tests/system/fuzz/fuzz_target.hpp"
 #include "text/text_encoding.hpp"
 

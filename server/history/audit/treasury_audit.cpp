@@ -1,0 +1,63 @@
+#include "server/history/audit/treasury_audit.hpp"
+
+#include "actors/league/treasury/club_accounts.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <tuple>
+#include <utility>
+
+namespace touchline::nodes {
+
+namespace {
+
+bool is_valid_reversal(const MoneyEntry& entry, const Treasury& records) {
+  if (std::cmp_greater(entry.reverses(), records.entries_size()))
+    return false;
+  const auto& original = records.entries(static_cast<int>(entry.reverses()) - 1);
+  return original.reversed_by() == entry.entry()
+         && std::ranges::equal(entry.parts(), original.parts(), [](const auto& a, const auto& b) {
+              return a.team() == b.team() && a.amount() == -b.amount();
+            });
+}
+
+} // namespace
+
+bool is_account_kind(const std::string& kind) {
+  constexpr std::array kinds{MoneyEntry::FEE, MoneyEntry::PAYMENT, MoneyEntry::REFUND,
+                             MoneyEntry::WRITE_OFF};
+  return std::ranges::count(kinds, kind, actors::ledger_kind_of) > 0;
+}
+
+void audit_treasury(const Treasury& records, const std::map<std::string, TeamDetails>& teams,
+                    const std::function<bool(const std::string&)>& is_in_transit,
+                    std::vector<std::string>& problems) {
+  // By team, kind and currency. A ledger has the opposite sign, so each sum should be 0.
+  std::map<std::tuple<std::string, std::string, std::string>, int64_t> sums;
+  for (const auto& entry : records.entries()) {
+    if (entry.reverses() != 0 && !is_valid_reversal(entry, records))
+      problems.push_back("The reversal " + entry.document() + " does not match its entry.");
+    if (const auto kind = actors::ledger_kind_of(entry.kind()); !kind.empty())
+      for (const auto& part : entry.parts())
+        sums[{part.team(), kind, entry.currency()}] += part.amount();
+  }
+  std::set<std::string> reported;
+  for (const auto& team : records.teams())
+    if (team.reported())
+      reported.insert(team.team());
+  for (const auto& [key, team] : teams)
+    for (const auto& total : team.totals())
+      if (is_account_kind(total.kind()) || (total.kind() == "fine" && reported.contains(key)))
+        sums[{key, total.kind(), total.amount().currency()}] += total.amount().minor_units();
+  for (const auto& [key, sum] : sums)
+    if (const auto& [team, kind, currency] = key; sum != 0 && !is_in_transit(team))
+      problems.push_back(
+        fmt::format("The ledger of {} and its club's account differ by {} minor units of {} in "
+                    "entries of the kind \"{}\".",
+                    team, sum, currency, kind));
+}
+
+} // namespace touchline::nodes

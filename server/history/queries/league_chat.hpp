@@ -1,0 +1,16 @@
+// The league's sentences for a webhook that posts to a chat group.
+#pragma once
+
+#include "nodes/front/subscriptions/chat_message.hpp"
+#include "server/shared/gateway/league_services.hpp"
+
+#include <memory>
+#include <string>
+
+namespace touchline::front {
+
+/// `club` is the key of the club whose teams the sentences are about, or empty for all teams.
+std::shared_ptr<chat_writer> make_league_chat(league_services& services, const std::string& pyramid,
+                                              const std::string& language, const std::string& club);
+
+} // namespace touchline::front

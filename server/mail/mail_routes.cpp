@@ -1,0 +1,145 @@
+// Routes about email that need no token.
+#include "server/shared/gateway/route_groups.hpp"
+
+#include "messages/league/administration/mail.hpp"
+#include "nodes/front/accounts/credentials.hpp"
+#include "nodes/front/accounts/email_directory.hpp"
+#include "nodes/security/password.hpp"
+#include "server/mail/mail_links.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <array>
+
+namespace touchline::front {
+
+namespace {
+
+/// Password reset emails that one network may ask for at once; after that one a minute.
+constexpr uint32_t letters_at_once = 5;
+/// Counts minutes where a rate limiter counts seconds.
+constexpr int64_t letter_slowness = 60;
+
+constexpr std::array lost_password_fields{
+  credential_field{"user", "string", true, "An email address or a user name, in any letter case"}};
+
+/// Gives the same answer whether or not there is an account.
+class password_resets {
+public:
+  explicit password_resets(gateway& services) : services_{services}, directory_{services} {}
+
+  void serve(const shared_exchange& x, const std::string& user) {
+    if (!admit(*x))
+      return;
+    if (is_email_address(user))
+      return reset_by_email(x, user);
+    send(*x, typed_user_name(user), [x](const answer& reply, int64_t retry_after_ms) {
+      // NOT_FOUND would reveal that the account once existed.
+      if (reply.ok() || reply.code == NOT_FOUND)
+        return x->respond(letter_is_on_its_way());
+      auto why = problem_of({reply.code, reply.text});
+      why.retry_after_ms = retry_after_ms;
+      x->refuse(why);
+    });
+  }
+
+private:
+  /// Counts the request for its network. Beyond the limit, refuses it and returns false.
+  bool admit(exchange& x) {
+    const auto wait_ms
+      = limiter_.take(own_network(x.request.peer), services_.time.steady_ms() / letter_slowness);
+    if (wait_ms == 0)
+      return true;
+    auto why = wrong(OVERLOADED, phrase("email.too-many-resets",
+                                        "Too many password resets were requested from your "
+                                        "network. Check your inbox, or try again in a minute."));
+    why.retry_after_ms = wait_ms * letter_slowness;
+    x.refuse(why);
+    return false;
+  }
+
+  /// Responds first, because waiting for the accounts would reveal that there are some.
+  void reset_by_email(const shared_exchange& x, const std::string& address) {
+    directory_.find(x, address, [this, x](const std::vector<AccountDetails>& accounts) {
+      const auto client = services_.client_for(x->sender());
+      x->respond(letter_is_on_its_way());
+      for (const auto& account : accounts) {
+        AccountLosePassword lost;
+        lost.set_account(account.account());
+        if (const auto reply = client->ask(reset_id(), lost); !reply.ok())
+          spdlog::warn("no password reset email was queued for account {}: {}", lost.account(),
+                       reply.text);
+      }
+    });
+  }
+
+  template <class Callback>
+  void send(const exchange& x, const std::string& account, Callback done) {
+    auto lost = std::make_shared<AccountLosePassword>();
+    lost->set_account(account);
+    services_.client.ask(reset_id(), *catalogue_data::find(number_of<AccountLosePassword>), lost,
+                         std::move(done), {}, x.sender());
+  }
+
+  static std::string reset_id() {
+    constexpr std::size_t id_bytes = 16;
+    return nodes::random_hex(id_bytes);
+  }
+
+  gateway& services_;
+  rate_limiter limiter_{rate_options{1, letters_at_once}};
+  email_directory directory_;
+};
+
+void add_password_reset_routes(route_list& routes, gateway& services) {
+  const auto resets = std::make_shared<password_resets>(services);
+  auto by_name = [resets](const shared_exchange& x) {
+    const auto account = x->path.field("account");
+    if (is_email_address(account))
+      return x->refuse(email_address_in_url("POST /v1/lost-password"));
+    resets->serve(x, account);
+  };
+  routes.add(
+    {"POST", "/v1/accounts/{account}/lost-password", "password.lost", permission::anyone, by_name,
+     route_description{.summary = "Send a password reset email to the holder of an account",
+                       .parameters = {{"account", "path", "The account's name"}},
+                       .content_type = "text/plain"}});
+
+  auto by_user = [resets](const shared_exchange& x) {
+    const auto body = read_credentials(lost_password_fields, x->request);
+    if (!body)
+      return x->refuse(body.error());
+    resets->serve(x, body->at("user").get<std::string>());
+  };
+  routes.add(
+    {"POST", "/v1/lost-password", "password.reset", permission::anyone, by_user,
+     route_description{.summary = "Send a password reset email for an email address or a user name",
+                       .request = {"PasswordReset", credentials_schema(lost_password_fields)},
+                       .content_type = "text/plain"}});
+}
+
+} // namespace
+
+void add_mail_routes(route_list& routes, gateway& services) {
+  add_password_reset_routes(routes, services);
+
+  const auto link = on_queue(services.pools.account_jobs, [&services](const exchange& x) {
+    return answer_mail_link(x.request, x.path.field("key"), services.key,
+                            *services.client_for(x.sender()));
+  });
+  const route_parameter key{"key", "path", "The last part of the unsubscribe link in an email"};
+  routes.add(
+    {"GET", "/v1/mail/{key}", "mail-link.get", permission::anyone, link,
+     route_description{
+       .summary = "Show a page that says whether an account is subscribed to one kind of email",
+       .parameters = {key},
+       .content_type = "text/html"}});
+  routes.add(
+    {"POST", "/v1/mail/{key}", "mail-link.turn-off", permission::anyone, link,
+     route_description{
+       .summary = "Unsubscribe from one kind of email, or subscribe again with on=1 in the body",
+       .parameters = {key},
+       .content_type = "text/html"}});
+}
+
+} // namespace touchline::front

@@ -1,0 +1,405 @@
+#include "server/program/league_hooks.hpp"
+
+#include "actors/league/pyramid/league_description.hpp"
+#include "messages/league/administration/imports.hpp"
+#include "messages/league/administration/joining.hpp"
+#include "messages/league/privacy/committee.hpp"
+#include "messages/league/pyramid.hpp"
+#include "messages/league/site/site.hpp"
+#include "messages/runtime/queries.hpp"
+#include "messages/runtime/text.hpp"
+#include "nodes/front/http/common_phrases.hpp"
+#include "nodes/front/http/percent_encoding.hpp"
+#include "nodes/telemetry/shown_metrics.hpp"
+#include "server/exports/accept_header.hpp"
+#include "server/exports/renderings.hpp"
+#include "server/shared/gateway/link_keys.hpp"
+#include "server/entries/entry_routes.hpp"
+#include "server/history/queries/league_chat.hpp"
+#include "server/shared/gateway/league_query.hpp"
+#include "server/accounts/confirmations.hpp"
+#include "server/people/requests/referee_check.hpp"
+#include "server/push/push_routes.hpp"
+#include "server/shared/gateway/route_groups.hpp"
+#include "server/seasons/clash_warnings.hpp"
+#include "server/shared/reads/optional_reads.hpp"
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <thread>
+
+namespace touchline::front {
+
+namespace {
+
+/// A damaged key applies wherever a key is accepted, so that the error says what is wrong with it.
+bool link_applies(const nodes::identity_key& key, const exchange& x) {
+  if (!x.is_reading || (x.where.found && is_for_built_in(*x.where.found->info)))
+    return false;
+  return x.operation.ends_with(".ics") || has_scope(key, x.url_credential, link_scope::league)
+         || !has_scope(key, x.url_credential, link_scope::calendars);
+}
+
+/// The copies of a person.hide for the leagues that are joined with its own, because each shows the
+/// seasons that were played under its keys. An administrator hides the name there, and an official
+/// hides it at the other address of their team. Blocks.
+tl::expected<std::vector<PersonHide>, refusal> hides_in_joined_leagues(gateway& services,
+                                                                       const Grant& caller,
+                                                                       const PersonHide& hide) {
+  nodes::optional_reads reads{services.access};
+  const std::string own{pyramid_of(hide.league())};
+  auto head = reads.of_league<League, PyramidDescribe>(own);
+  if (!head.joined_to().empty())
+    head = reads.of_league<League, PyramidDescribe>(head.joined_to());
+  std::vector<PersonHide> out;
+  const auto add = [&](const std::string& league, const std::string& team) {
+    auto& copy = out.emplace_back();
+    copy.set_league(league);
+    copy.set_name(hide.name());
+    copy.set_team(team);
+  };
+  for (const auto& key : actors::member_pyramids(head)) {
+    if (reads.of_league<League, PyramidDescribe>(key).joined_to() != head.pyramid())
+      continue;
+    const auto& other = key == own ? head.pyramid() : key;
+    if (sees_all(caller, own)) {
+      if (sees_all(caller, other))
+        add(other, {});
+      continue;
+    }
+    CarriedTeamList question;
+    question.set_league(key);
+    for (const auto carried = reads.read<CarriedTeams>(question); const auto& x : carried.teams())
+      if (own == key && x.team() == hide.team())
+        add(other, x.to_team());
+      else if (own == head.pyramid() && x.to_team() == hide.team())
+        add(other, x.team());
+  }
+  if (const auto& failure = reads.failure())
+    return tl::unexpected{*failure};
+  return out;
+}
+
+std::optional<refusal> forward_hide(league_services& services, const exchange& x) {
+  const auto copies
+    = hides_in_joined_leagues(services.base, *x.holder, static_cast<const PersonHide&>(*x.message));
+  if (!copies)
+    return copies.error();
+  for (const auto& copy : *copies) {
+    constexpr size_t id_bytes = 16;
+    const auto reply = services.base.client_for(x.sender())->ask(nodes::random_hex(id_bytes), copy);
+    if (!reply.ok())
+      return refusal{reply.code, reply.text};
+    services.rules.forget(copy.league());
+  }
+  return std::nullopt;
+}
+
+/// Hiding a person twice changes nothing, so the caller can try again.
+problem hidden_in_part(const refusal& why) {
+  return wrong(why.code, phrase("route.hidden-in-part",
+                                "The person is now hidden in this league, but may still appear in "
+                                "the seasons of joined leagues. {problem}",
+                                {{"problem", why.text}}));
+}
+
+} // namespace
+
+league_services& services_of(query_context& current) {
+  return static_cast<league_hooks&>(dynamic_cast<gateway_query&>(current).hooks()).services();
+}
+
+void league_hooks::add_routes(route_list& routes, message_handler& messages) {
+  add_league_list_route(routes, services_);
+  add_home_routes(routes, services_);
+  add_join_routes(routes, services_);
+  add_export_routes(routes, services_, messages);
+  add_import_routes(routes, services_);
+  add_league_data_routes(routes, services_);
+  add_league_account_routes(routes, services_);
+  add_confirmation_route(routes, services_.base);
+  add_team_link_routes(routes, services_);
+  add_person_routes(routes, services_);
+  if (services_.base.config.sends_mail)
+    add_mail_routes(routes, services_.base);
+  add_sign_up_routes(routes, services_.base);
+  add_entry_routes(routes, services_);
+  add_push_routes(routes, services_);
+  add_manifest_route(routes, services_);
+  add_league_page_routes(routes, services_);
+  refuse_reads_during_load(routes, services_);
+  services_.writes.guard(routes);
+  for (auto& x : routes.all)
+    if (x.allowed == permission::reader && x.description)
+      x.description->parameters.push_back({"key", "query", link_key_description});
+}
+
+bool league_hooks::serve_unknown_path(const shared_exchange& x) {
+  const auto& request = x->request;
+  const bool is_from_browser = (request.method == "GET" || request.method == "HEAD")
+                               && request.header("accept").starts_with("text/html");
+  if (!is_from_browser || request.path.starts_with("/v1/"))
+    return false;
+  x->operation = "page";
+  serve_league_page(services_, x);
+  return true;
+}
+
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
+void league_hooks::admit_visitor(const shared_exchange& x, std::function<void(bool)> done) {
+  const auto from = services_.sources_for(*x);
+  for (const auto& [name, value] : x->where.found ? x->where.fields : x->path.fields)
+    if ((name == "league" || name == "pyramid") && !check_key(name, value))
+      return from.published.find_league(std::string{pyramid_of(value)}, [done](const auto& shown) {
+        done(shown && shown->disclosure.audience() == EVERYBODY);
+      });
+  // These are filtered league by league, so they are open while any league is public.
+  if (x->operation != "league.list" && x->operation != "league.search"
+      && x->operation != "events.follow")
+    return done(false);
+  auto query = x->request.query;
+  services_.directory.find_public_league(from.level, take_parameter(query, "pyramid"), done);
+}
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
+
+std::string league_hooks::tenant_in_url(const http_request& request) const {
+  static constexpr auto prefixes = std::to_array<std::string_view>(
+    {"/v1/leagues/", "/v1/pyramids/", "/league/", "/team/", "/embed/", "/notices/", "/privacy/",
+     "/legal/", "/manifest/"});
+  const std::string_view path = request.path;
+  for (const auto prefix : prefixes)
+    if (path.starts_with(prefix)) {
+      const auto rest = path.substr(prefix.size());
+      return std::string{pyramid_of(rest.substr(0, rest.find('/')))};
+    }
+  if (request.method != "GET")
+    return {};
+  auto query = request.query;
+  return std::string{
+    pyramid_of(take_parameter(query, path == "/v1/events" ? "league" : "pyramid"))};
+}
+
+void league_hooks::complete_grant(Grant stored, grant_callback done) {
+  extend_grant(services_.rules, std::move(stored), std::move(done));
+}
+
+std::string league_hooks::take_url_credential(http_request& request) const {
+  return take_parameter(request.query, "key");
+}
+
+tl::expected<grant_source, problem> league_hooks::accept_url_credential(const exchange& x) {
+  if (has_scope(services_.base.key, x.url_credential, link_scope::team))
+    return tl::unexpected{
+      wrong(UNAUTHENTICATED,
+            "This link's key gives access only to one team's fixtures, at /v1/team-link.", "key")};
+  if (!link_applies(services_.base.key, x))
+    return tl::unexpected{
+      wrong(UNAUTHENTICATED,
+            "This link's key gives access only to calendars. To read tables, files and events, "
+            R"(create a link with "reads": "league".)",
+            "key")};
+  return grant_source{[this, link = x.url_credential](grant_callback done) {
+    check_link(services_.base.client, services_.published, services_.base.key, link,
+               link_scope::calendars,
+               [this, done = std::move(done)](const tl::expected<checked_link, problem>& found) {
+                 if (!found)
+                   return done(tl::unexpected{found.error()});
+                 Grant grant;
+                 grant.set_account(found->link.account());
+                 grant.set_role(VIEWER);
+                 grant.set_token(link_token);
+                 complete_grant(std::move(grant), done);
+               });
+  }};
+}
+
+std::optional<rendering> league_hooks::rendering_for(const message_info& info,
+                                                     const http_request& request) const {
+  return prefers_csv(request.header("accept")) ? csv_of(info.number) : std::nullopt;
+}
+
+void league_hooks::when_writable(const shared_exchange& x, std::function<void()> then) {
+  // The record alone would forget the import and leave what it did.
+  if (x->where.found->info->number
+        == number_of<ImportRecord> && static_cast<const ImportRecord&>(*x->message).undone())
+    return x->refuse(
+      wrong(INVALID_ARGUMENT,
+            "To undo an import, use POST /v1/imports?undo=ID&into=LEAGUE&season=SEASON."));
+  if (const auto why = check_entry_command(*x))
+    return x->refuse(problem_of(*why));
+  then = [this, x, send = std::move(then)] { free_erased_places(services_, x, send); };
+  if (is_referee_appointment(*x))
+    return admit_appointment(
+      services_, x, [this, x, then = std::move(then)] { services_.writes.admit_command(x, then); });
+  if (!may_need_confirmation(*x))
+    return services_.writes.admit_command(x, std::move(then));
+  services_.writes.admit_command(
+    x, [this, x, then = std::move(then)] { when_confirmed(services_.base, x, then); });
+}
+
+void league_hooks::when_readable(const shared_exchange& x, std::function<void()> then) {
+  const auto& info = *x->where.found->info;
+  if (is_query(info))
+    return admit_query(services_, x, then);
+  // Accounts have their own rules.
+  if (is_for_built_in(info))
+    return then();
+  services_.when_shown(x, published_address(info, *x->message), std::move(then));
+}
+
+void league_hooks::note_command(const exchange& x) {
+  forget_changed_rules(services_.rules, *x.where.found->info, *x.message);
+  note_hosting_command(services_, x);
+}
+
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
+void league_hooks::filter_answer(const shared_exchange& x, const answer& reply,
+                                 std::function<void(const answer&)> then) {
+  if (!services_.base.replicas || !may_hide(*x->where.found->info, *x->message))
+    return complete_answer(x, reply, std::move(then));
+  complete_answer(x, reply, [this, then = std::move(then)](const answer& seen) {
+    const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds{rules_lease_ms};
+    const auto wait = [end, seen, then] {
+      std::this_thread::sleep_until(end);
+      then(seen);
+    };
+    // The command has taken effect, so it is answered even when it cannot wait.
+    if (!services_.lease_delays.post(wait))
+      then(seen);
+  });
+}
+
+void league_hooks::complete_answer(const shared_exchange& x, const answer& reply,
+                                   std::function<void(const answer&)> then) {
+  const auto& info = *x->where.found->info;
+  if (info.number == number_of<PersonHide>) {
+    const auto forward = [this, x, reply, then] {
+      if (const auto why = forward_hide(services_, *x))
+        return x->refuse(hidden_in_part(*why));
+      conceal_answer(x, reply, then);
+    };
+    if (!services_.league_reads.post(forward, x->request.share))
+      x->refuse(hidden_in_part({UNAVAILABLE, server_busy()}));
+    return;
+  }
+  if (may_make_duplicates(info))
+    return warn_of_duplicates(services_, x, reply,
+                              [this, x, reply, then] { conceal_answer(x, reply, then); });
+  if (info.number == number_of<SiteGet>)
+    return services_.sources_for(*x).published.find_earlier_choice(
+      subject_of(info, *x->message).pyramid,
+      [this, x, seen = reply, then](bool has_chosen) mutable {
+        if (Site site; has_chosen && site.ParseFromString(seen.body)) {
+          site.set_youth_names(true);
+          seen.body = site.SerializeAsString();
+        }
+        conceal_answer(x, seen, then);
+      });
+  if (!nodes::may_book_matches(info.number))
+    return conceal_answer(x, reply, std::move(then));
+  const auto review = [this, x, &info, reviewed = reply, then]() mutable {
+    nodes::add_clash_warnings(services_.base.access, info, *x->message, reviewed.body);
+    conceal_answer(x, reviewed, std::move(then));
+  };
+  if (services_.league_reads.post(review, x->request.share))
+    return;
+  // The command has taken effect, so it is answered even when the check has to be skipped.
+  auto unchecked = reply;
+  nodes::skip_clash_warnings(info, unchecked.body);
+  conceal_answer(x, unchecked, std::move(then));
+}
+
+void league_hooks::conceal_answer(const shared_exchange& x, const answer& reply,
+                                  std::function<void(const answer&)> then) {
+  const auto& info = *x->where.found->info;
+  if (!may_filter_answer(info))
+    return then(reply);
+  auto about = subject_of(info, *x->message);
+  if (sees_all(*x->holder, about.pyramid))
+    return then(reply);
+  services_.sources_for(*x).published.find_filter(
+    published_address(info, *x->message), *info.reply_descriptor,
+    [this, x, about, seen = reply, then = std::move(then)](const publication& rules) mutable {
+      services_.note_staleness(*x, services_.sources_for(*x));
+      touchline::filter_answer(*x->holder, *x->where.found->info, about, rules, seen.body);
+      then(seen);
+    });
+}
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
+
+bool league_hooks::may_follow(const Grant& who, const std::string& address) {
+  return !sees_no_players(who) && services_.is_shown(who, address);
+}
+
+entity_view league_hooks::view_of(const std::string& address) {
+  const auto rules = std::make_shared<const publication>(
+    for_events(services_.published.wait_for(address), address));
+  const auto pyramid = pyramid_of_address(address);
+  return {[rules, pyramid, is_public = services_.base.config.public_reads](const Grant& who) {
+            return !sees_no_players(who) && may_read_entity(who, pyramid, *rules, is_public);
+          },
+          [rules, pyramid, team = team_of_address(address)](const Grant& who,
+                                                            google::protobuf::Message& event) {
+            return filter_message(who, pyramid, *rules, event, team);
+          },
+          rules->is_assumed, rules->is_withheld_from({}, pyramid)};
+}
+
+void league_hooks::find_named_tenants(const Grant& who, tenant_set tenants,
+                                      std::function<void(tenant_set)> done) {
+  if (is_insider(who, {}))
+    return done(std::move(tenants));
+  services_.base.queries.post(
+    query_pool{}.name, [this, who, tenants, done](const auto& refused) mutable {
+      if (refused)
+        return done({});
+      directory_reader leagues{services_.directory, consistency::leader, who};
+      std::erase_if(tenants, [&leagues](const std::string& key) { return !leagues.find(key); });
+      done(std::move(tenants));
+    });
+}
+
+bool league_hooks::holds_webhooks(const std::string& tenant) {
+  const auto terms = services_.hosting.wait_for(tenant);
+  return !terms || (*terms)->has_suspension();
+}
+
+std::shared_ptr<chat_writer> league_hooks::make_chat_writer(const std::string& tenant,
+                                                            const std::string& language,
+                                                            const std::string& topic) {
+  return make_league_chat(services_, tenant, language, topic);
+}
+
+void league_hooks::show_metrics(caf::actor_system& system) const {
+  services_.rules.show_metrics(system);
+  services_.writes.show_metrics(system);
+  nodes::show_total(system, "front-pages-without-content",
+                    "Pages that were sent without their content, which the browser then reads.",
+                    services_.pages_without_content);
+  nodes::show_total(system, "front-push-league-refusals",
+                    "Subscriptions to match alerts that were refused because the league was full.",
+                    services_.push_league_refusals);
+  nodes::show_total(system, "front-push-network-refusals",
+                    "Subscriptions to match alerts that were refused because their IP address had "
+                    "too many devices.",
+                    services_.push_network_refusals);
+  nodes::show_total(system, "front-people-reads-refused",
+                    "Requests about people that were refused because too many were waiting.",
+                    services_.base.queries.queue_of(people_pool.name).refused());
+  nodes::show_total(system, "front-people-cache-misses",
+                    "Requests about people whose league's directory was not in memory.",
+                    services_.people.misses());
+  nodes::show_gauge(system, "front-listed-leagues", "Leagues in the cache for lists and search.",
+                    services_.directory.size());
+  services_.histories.show_metrics(system);
+}
+
+void league_hooks::close() {
+  services_.is_closing = true;
+  // The remaining requests may need the rules.
+  services_.base.pools.finish_requests();
+  services_.rules.close();
+}
+
+} // namespace touchline::front

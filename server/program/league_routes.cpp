@@ -1,0 +1,119 @@
+#include "server/program/league_routes.hpp"
+
+#include "messages/league/competitions/rollover_preview.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/privacy/privacy_options.pb.h"
+#include "messages/runtime/permissions.hpp"
+#include "messages/runtime/queries.hpp"
+#include "nodes/front/api/gateway_extension.hpp"
+#include "server/entries/entry_routes.hpp"
+#include "server/program/league_field_texts.hpp"
+#include "server/program/league_hooks.hpp"
+#include "server/push/push_routes.hpp"
+#include "server/shared/gateway/route_groups.hpp"
+#include "server/shared/settings/league_settings.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include <array>
+
+namespace touchline::front {
+
+/// Generated from web/ by cmake/embed_page.cmake.
+std::span<const page_file> league_page_files();
+
+namespace {
+
+class league_gateway_extension final : public gateway_extension {
+public:
+  std::shared_ptr<gateway_hooks> start(gateway& services) const override {
+    return std::make_shared<league_hooks>(services);
+  }
+
+  std::span<const page_file> page() const override { return league_page_files(); }
+
+  bool serves(const message_info& info, const front_configuration& config) const override {
+    return config.sends_mail || info.descriptor->file()->name() != "messages/league/administration/mail.proto";
+  }
+
+  bool offers_sign_up(const front_configuration& config) const override {
+    return nodes::league_settings_in(config.application).hosting.sign_up;
+  }
+
+  std::span<const event_parameter> event_parameters() const override {
+    constexpr auto mention = event_parameter::selects::mention;
+    static constexpr std::array all{
+      event_parameter{"league", "Only events that mention this division", mention},
+      event_parameter{"team", "Only events that mention this team", mention}};
+    return all;
+  }
+
+  std::string_view text_of_name(std::string_view name) const override {
+    return league_text_of_name(name);
+  }
+
+  void describe_field(const google::protobuf::FieldDescriptor& field,
+                      nlohmann::json& schema) const override {
+    if (field.options().HasExtension(visibility))
+      schema["x-visibility"] = Visibility_Name(field.options().GetExtension(visibility));
+  }
+
+  void complete_document(nlohmann::json& document) const override {
+    document["info"]["title"] = "Touchline";
+    document["info"]["description"]
+      = "Run football leagues: fixtures, results, tables, teams and accounts. In paths and field "
+        "names, `pyramid` is a league (such as `en`) and `league` is one of its divisions (such as "
+        "`en.1`). Field names are the same as in the .proto files in messages/.";
+    const route_table routes;
+    // Generated clients use the released names of these two schemas.
+    auto& schemas = document["components"]["schemas"];
+    schemas["MadeLink"] = schemas["Link"];
+    schemas["MadeLink"]["required"].push_back("key");
+    schemas["RolloverRequest"] = std::move(schemas["RolloverPreview"]);
+    schemas.erase("RolloverPreview");
+    auto& preview = document["paths"][routes.find(number_of<RolloverPreview>)->path]["post"];
+    preview["requestBody"]["content"]["application/json"]["schema"]["$ref"]
+      = "#/components/schemas/RolloverRequest";
+    for (const auto& x : routes.routes())
+      if (is_query(*x.info) && is_open_to_viewers(*x.info) && x.method == "GET")
+        document["paths"][x.path]["get"]["parameters"].push_back(
+          {{"name", "key"},
+           {"in", "query"},
+           {"required", false},
+           {"description", link_key_description},
+           {"schema", {{"type", "string"}}}});
+    // These reads answer with CSV if the Accept header prefers it.
+    for (auto number : {number_of<LeagueTableGet>, number_of<FixtureListGet>}) {
+      auto& content
+        = document["paths"][routes.find(number)->path]["get"]["responses"]["200"]["content"];
+      content["text/csv"] = {{"schema", {{"type", "string"}}}};
+    }
+  }
+};
+
+} // namespace
+
+} // namespace touchline::front
+
+namespace touchline {
+
+void add_routes(application& app) {
+  front::add_season_queries(app);
+  front::add_schedule_queries(app);
+  front::add_history_queries(app);
+  front::add_person_queries(app);
+  front::add_duplicate_queries(app);
+  front::add_own_account_queries(app);
+  front::add_contact_query(app);
+  front::add_entry_queries(app);
+  front::add_push_query(app);
+  front::add_search_query(app);
+  front::add_usage_queries(app);
+  front::add_money_queries(app);
+  front::add_crawler_routes(app);
+  app.extend<front::gateway_extension>(std::make_shared<front::league_gateway_extension>());
+  front::add_edition_query(app);
+}
+
+} // namespace touchline

@@ -1,0 +1,78 @@
+// Refuses changes to a league that is suspended or has no room for them. Operators are exempt.
+// See docs/operator/quotas.md.
+#pragma once
+
+#include "actors/runtime/recent_table.hpp"
+#include "nodes/front/dispatch/exchange.hpp"
+#include "server/shared/gateway/hosting_records.hpp"
+
+#include <deque>
+#include <map>
+#include <mutex>
+
+namespace touchline::front {
+
+struct quota_demand;
+
+/// Changes of one league that may wait for their check, and leagues that may wait. One more is
+/// refused with OVERLOADED.
+inline constexpr std::size_t max_waiting_quota_checks = 256;
+inline constexpr std::size_t max_quota_threads = 4;
+/// A league's size is measured again after this time, or when it may have reached its quota.
+inline constexpr int64_t storage_estimate_ms = 60'000;
+/// Leagues whose size is remembered. The least recently used one is measured again.
+inline constexpr std::size_t max_storage_estimates = 8'192;
+
+/// Thread safe.
+class write_gate {
+public:
+  /// The arguments must outlive it, and the gateway must close before it is destroyed.
+  write_gate(gateway& runtime, hosting_records& records);
+
+  /// For a command that the caller has the permission for: calls `then`, or refuses the exchange.
+  void admit_command(const shared_exchange& x, std::function<void()> then);
+
+  /// Puts the same checks before the hand-written routes that change something.
+  void guard(route_list& routes);
+
+  /// For routes that find out for themselves which leagues they change. These block.
+  std::optional<refusal> check_not_suspended(const Grant& who, const std::string& pyramid);
+  std::optional<refusal> check_room(const Grant& who, const std::string& pyramid,
+                                    const quota_demand& demand);
+
+  void show_metrics(caf::actor_system& system) const;
+
+private:
+  struct change {
+    shared_exchange x;
+    LeagueQuotas quotas;
+    std::function<void()> then;
+  };
+
+  struct storage_estimate {
+    uint64_t bytes = 0;
+    int64_t measured_ms = 0;
+  };
+
+  void admit(const shared_exchange& x, const std::string& pyramid, std::function<void()> then);
+  bool surely_fits(const std::string& pyramid, const change& wanted);
+  void enqueue(const std::string& pyramid, change wanted);
+  void check_next(const std::string& pyramid);
+  void check(const std::string& pyramid, const change& wanted);
+  std::optional<refusal> check_storage(const std::string& pyramid, const LeagueQuotas& quotas);
+  tl::expected<bool, refusal> is_repeated(const exchange& x) const;
+
+  gateway& runtime_;
+  hosting_records& records_;
+  job_queue& checks_;
+  std::atomic<uint64_t> over_quota_ = 0;
+  std::atomic<uint64_t> suspended_ = 0;
+  std::atomic<uint64_t> overloaded_ = 0;
+  /// Guards the next two.
+  std::mutex mutex_;
+  /// A league has an entry while one of its changes is being checked or carried out.
+  std::map<std::string, std::deque<change>> waiting_;
+  actors::recent_table<storage_estimate> estimates_{max_storage_estimates};
+};
+
+} // namespace touchline::front

@@ -1,0 +1,56 @@
+#include "server/shared/reads/team_manager_reads.hpp"
+
+#include "actors/league/team_manager/team_room.hpp"
+#include "nodes/access/membership_report.hpp"
+#include "nodes/cluster/membership/cluster_map.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
+#include "nodes/front/client/written_records.hpp"
+#include "nodes/records/stored_state.hpp"
+#include "server/shared/formats/schedule_phrases.hpp"
+
+namespace touchline::nodes {
+
+namespace {
+
+tl::expected<actors::TeamManagerState, refusal> stored_team_manager(league_access& access,
+                                                                    const std::string& pyramid) {
+  const auto address = "team-manager/" + pyramid;
+  if (const auto written = front::wait_for_records(access, address); !written)
+    return tl::unexpected{written.error()};
+  auto state = read_state_of<actors::TeamManagerState>(access.store(), address);
+  if (!state)
+    return refuse(UNAVAILABLE, league_unreadable());
+  return std::move(*state);
+}
+
+/// Only a node's own router knows the revision.
+tl::expected<uint32_t, refusal> revision_of_cluster(league_access& access) {
+  auto* connected = dynamic_cast<cluster_access*>(&access);
+  if (!connected)
+    return access.routes().revisions().application;
+  return read_map(*connected).map(cluster::finished_revision);
+}
+
+} // namespace
+
+tl::expected<LeagueSize, refusal> stored_league_size(league_access& access,
+                                                     const LeagueSizeGet& question) {
+  const auto state = stored_team_manager(access, question.league());
+  if (!state)
+    return tl::unexpected{state.error()};
+  const auto revision = revision_of_cluster(access);
+  if (!revision)
+    return tl::unexpected{revision.error()};
+  header head;
+  head.revision = *revision;
+  return actors::league_size(*state, question, actors::team_limit(head));
+}
+
+tl::expected<Neighbours, refusal> stored_neighbours(league_access& access,
+                                                    const NeighbourList& question) {
+  return stored_team_manager(access, question.league()).map([&question](const auto& state) {
+    return actors::league_neighbours(state, question);
+  });
+}
+
+} // namespace touchline::nodes

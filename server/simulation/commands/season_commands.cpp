@@ -1,0 +1,311 @@
+#include "server/simulation/commands/season_commands.hpp"
+
+#include "league/files/checks/plan_check.hpp"
+#include "league/files/formats/currency.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/values.hpp"
+#include "nodes/access/compaction.hpp"
+#include "nodes/access/league_access.hpp"
+#include "nodes/access/open_access.hpp"
+#include "nodes/cluster/membership/directory_owner.hpp"
+#include "nodes/command_line/standard_output.hpp"
+#include "nodes/security/storage_keys.hpp"
+#include "server/imports/requests/import_questions.hpp"
+#include "server/imports/import_check.hpp"
+#include "server/imports/import_options.hpp"
+#include "server/imports/reports/interpretation_report.hpp"
+#include "server/imports/reports/played_output.hpp"
+#include "server/imports/reports/preview_report.hpp"
+#include "server/imports/reports/update_text.hpp"
+#include "server/imports/season_files.hpp"
+#include "server/shared/terminal/progress.hpp"
+#include "server/simulation/commands/season_guest.hpp"
+#include "server/seasons/season_messages.hpp"
+#include "server/shared/formats/table_format.hpp"
+#include "server/simulation/simulated_seasons.hpp"
+#include "storage/data_directory.hpp"
+#include "text/counted.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <cstdio>
+#include <fstream>
+#include <functional>
+#include <iostream>
+#include <memory>
+#include <utility>
+
+namespace touchline::nodes {
+
+namespace {
+
+/// What the sponsors paid for a season, and whether the payments add up to what they promised.
+std::string sponsor_lines(const played_season& season) {
+  std::string out;
+  for (auto& x : season.sponsors.sponsors()) {
+    const auto& promised = x.amount_per_season();
+    Money paid;
+    paid.set_currency(promised.currency());
+    size_t teams = 0;
+    for (auto& payment : x.payments())
+      if (payment.season() == season.table.season()) {
+        paid.set_minor_units(paid.minor_units() + payment.minor_units());
+        ++teams;
+      }
+    out += x.name() + " paid " + league::currency_text(paid) + " of "
+           + league::currency_text(promised) + " to " + counted(teams, "team") + '\n';
+  }
+  return out;
+}
+
+tl::expected<void, std::string> forget(const nodes::configuration& config) {
+  const auto& directory = config.data_directory;
+  if (!std::filesystem::exists(directory / "data.mdb"))
+    return {};
+  const auto keys = nodes::load_storage_keys(config.encryption);
+  if (!keys)
+    return tl::unexpected{keys.error().text};
+  // Damaged data may be deleted, but not another application's.
+  if (auto own = cluster::check_directory_owner(directory, *keys); !own)
+    return tl::unexpected{own.error().text + '.'};
+  // Not below a process that works on it.
+  auto taken = storage::data_directory::take(directory);
+  if (!taken)
+    return tl::unexpected{taken.error().text + '.'};
+  for (auto* name : {"journal", "data.mdb", "lock.mdb"}) {
+    std::error_code failed;
+    std::filesystem::remove(directory / name, failed);
+    if (failed)
+      return tl::unexpected{"Cannot delete " + (directory / name).string() + ": " + failed.message()
+                            + "."};
+  }
+  return {};
+}
+
+tl::expected<import_job, std::string> read_job(const std::filesystem::path& file,
+                                               import_request request) {
+  auto bytes = read_season_bytes(file);
+  if (!bytes)
+    return tl::unexpected{bytes.error()};
+  request.bytes = std::move(*bytes);
+  request.file_name = file.string();
+  return import_job{std::move(request)};
+}
+
+/// Whether the file is refused whatever the league has, so that no data directory is made for it.
+bool is_hopeless(const import_job& job, const season_options& options) {
+  std::error_code none;
+  const auto& refused = job.refused();
+  return refused && !(refused->is_question && can_ask_questions()) && !options.connect
+         && !std::filesystem::exists(options.config.data_directory / "data.mdb", none);
+}
+
+/// Reviews the job and, in a terminal, asks its questions.
+void review_and_ask(import_job& job, league_access& access, season_importer& importer) {
+  job.review(access, importer);
+  while (job.has_questions() && can_ask_questions()) {
+    auto answered = ask_first_question(job);
+    if (!answered)
+      break;
+    job.answer(std::move(*answered));
+    job.review(access, importer);
+  }
+}
+
+/// Plays the seasons of a file, one after the other.
+tl::expected<std::vector<played_season>, refusal> play_file(league_access& access,
+                                                            const season_options& options,
+                                                            import_job& job,
+                                                            std::function<bool()> stop = {}) {
+  progress display{stderr};
+  season_importer importer{access, options.pace, display, std::move(stop)};
+  review_and_ask(job, access, importer);
+  if (job.refused() || job.has_questions())
+    return tl::unexpected{refusal{INVALID_ARGUMENT, obstacle_text(job)}};
+  const auto& settings = league_settings_of(options.config);
+  return job.replay(importer, sponsor_messages(settings.sponsors), settings.rules);
+}
+
+std::string import_text(const import_job& job, bool is_preview) {
+  std::vector<std::string> questions;
+  for (const auto& x : questions_of(job, false))
+    questions.push_back(x.text + (x.hint.empty() ? "" : ' ' + x.hint));
+  auto out = findings_text(job);
+  std::set<std::string> told;
+  std::map<std::string, std::string> remedies;
+  for (const auto& x : job.interpretation().findings())
+    if (!needs_no_action(x))
+      told.insert({x.text.text(), league::warning_phrase(x.text).text()});
+    else if (!x.remedies.empty())
+      remedies[x.text] = "\n    " + how_to_apply(x.remedies, false);
+  for (const auto& x : job.seasons()) {
+    auto plan = x.plan;
+    std::erase_if(plan.report.notes, [&told](const phrase& note) { return told.contains(note); });
+    for (auto& note : plan.report.notes)
+      if (const auto at = remedies.find(note); at != remedies.end())
+        note = phrase{note.text() + at->second};
+    out += update_text(plan, is_preview, std::exchange(questions, {}))
+           + (is_preview ? outcome_text(x) : "") + '\n';
+  }
+  return out + interpretation_text(job);
+}
+
+/// Writes the grid, if it is asked for and the reading got as far as the rows.
+std::optional<std::string> write_grid(const import_job& job, const std::filesystem::path& file) {
+  if (file.empty() || job.interpretation().grid().rows.empty())
+    return std::nullopt;
+  if (!(std::ofstream{file, std::ios::binary} << grid_csv(job) << std::flush))
+    return "Cannot write " + file.string() + ". Check the folder and its permissions.";
+  std::cerr << "The rows are in " << file.string() << ". Edit that file and import it.\n";
+  return std::nullopt;
+}
+
+std::string import_json(const import_job& job, bool is_preview) {
+  auto reports = nlohmann::json::array();
+  for (const auto& x : job.seasons()) {
+    reports.push_back(update_json(x.plan));
+    if (is_preview)
+      reports.back()["outcome"] = outcome_json(x);
+  }
+  add_interpretation(job, reports.front());
+  return reports.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + '\n';
+}
+
+/// What was odd in a file, or stays as the league has it.
+void tell_oddities(const update_report& report) {
+  for (auto& note : report.notes)
+    std::cerr << note << '\n';
+  for (auto& fault : report.left_out)
+    std::cerr << fault.message << '\n';
+  for (auto& x : report.kept)
+    std::cerr << x.match << ": kept " << x.before << ", although the file has " << x.after << ".\n";
+}
+
+} // namespace
+
+int run_default_node(const season_options& options, bool fresh) {
+  return run_default_node(options, fresh, {});
+}
+
+int run_default_node(const season_options& options, bool fresh, const season_guest_start& let_in) {
+  const auto& path = league_settings_of(options.config).season;
+  if (path.empty())
+    return fail("The configuration does not name a season file. Set touchline.season.");
+  // What was corrected since stays.
+  import_choice choice;
+  choice.keep_recorded = true;
+  auto job = read_job(path, {.choice = choice, .is_replay = true});
+  if (!job || job->refused())
+    return fail(job ? obstacle_text(*job) : job.error());
+  if (fresh)
+    if (auto done = forget(options.config); !done)
+      return fail(done.error());
+  auto access = open_access(options, static_cast<bool>(let_in));
+  if (!access)
+    return fail(access.error().text);
+  auto guest = let_in ? let_in(**access) : nullptr;
+  auto season
+    = play_file(**access, options, *job, [&guest] { return guest && guest->wants_end(); });
+  if (!season && guest && guest->wants_end()) {
+    constexpr int interrupted = 130;
+    fail(season.error().text);
+    return interrupted;
+  }
+  if (!season)
+    return fail(season.error().text);
+  const auto& last = season->back();
+  auto found = last.played_now == 0
+                 ? "All " + std::to_string(last.recorded_before)
+                     + " results were already recorded. Use --fresh to play the season again.\n"
+                 : "";
+  auto status = print_result(format_played({last}, output_format::text) + '\n' + sponsor_lines(last)
+                             + '\n' + (*access)->summary() + found);
+  if (status != 0 || !guest)
+    return status;
+  auto stayed = guest->stay();
+  return stayed ? 0 : fail(stayed.error().text);
+}
+
+int replay_season(const season_options& options, const std::filesystem::path& file,
+                  const import_choice& choice) {
+  auto job = read_job(file, {.choice = choice, .is_replay = true});
+  if (!job || is_hopeless(*job, options))
+    return fail(job ? obstacle_text(*job) : job.error());
+  auto access = open_access(options);
+  if (!access)
+    return fail(access.error().text);
+  auto played = play_file(**access, options, *job);
+  if (!played)
+    return fail(played.error().text);
+  for (auto& season : *played) {
+    tell_oddities(season.report);
+    std::cerr << sponsor_lines(season);
+  }
+  std::cerr << (*access)->summary();
+  return print_result(format_played(*played, options.format));
+}
+
+int import_season(const season_options& options, const std::filesystem::path& file,
+                  const import_choice& choice, bool is_preview, bool forget,
+                  const std::filesystem::path& grid) {
+  if (std::error_code none; std::filesystem::exists(grid, none))
+    return fail(grid.string() + " already exists. Give --grid the name of a new file.");
+  auto job = read_job(file, {.choice = choice, .forget = forget});
+  if (!job || (is_hopeless(*job, options) && grid.empty()))
+    return fail(job ? obstacle_text(*job) : job.error());
+  auto access = open_access(options);
+  if (!access)
+    return fail(access.error().text);
+  progress display{is_preview ? nullptr : stderr};
+  season_importer importer{**access, options.pace, display};
+  review_and_ask(*job, **access, importer);
+  if (const auto failed = write_grid(*job, grid))
+    return fail(*failed);
+  if (job->refused())
+    return fail(obstacle_text(*job));
+  const auto is_open = job->has_questions();
+  if (is_preview)
+    job->add_preview_clashes(**access);
+  else if (!is_open)
+    if (auto done = job->import(**access, importer); !done)
+      return fail(done.error().text);
+  const auto status = print_result(options.format == output_format::json
+                                     ? import_json(*job, is_preview)
+                                     : import_text(*job, is_preview || is_open));
+  return is_open && !is_preview ? fail(obstacle_text(*job)) : status;
+}
+
+int undo_import(const common_options& options, const std::string& league, const std::string& season,
+                const std::string& import) {
+  auto access = open_access(options);
+  if (!access)
+    return fail(access.error().text);
+  progress display{nullptr};
+  auto undone = season_importer{**access, 0, display}.undo(league, season, import);
+  if (!undone)
+    return fail(undone.error().text);
+  return print_result(undo_text(*undone));
+}
+
+int simulate_seasons(const season_options& options, const simulation& what) {
+  auto bulk = options;
+  bulk.config.writes_in_bulk = what.seasons > 1;
+  auto access = open_access(bulk);
+  if (!access)
+    return fail(access.error().text);
+  progress display{stderr};
+  auto seasons = play_simulation(**access, options.config, what, options.pace, display);
+  if (!seasons)
+    return fail(seasons.error().text);
+  std::vector<LeagueTable> tables;
+  for (auto& season : *seasons) {
+    std::cerr << sponsor_lines(season);
+    tables.push_back(std::move(season.table));
+  }
+  std::cerr << (*access)->summary();
+  std::cerr << compact_after_bulk_writes(**access);
+  return print_result(format_tables(tables, options.format));
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,146 @@
+// Routes for browsers whose response depends on the league.
+#include "messages/league/field_names.hpp"
+#include "server/shared/gateway/route_groups.hpp"
+
+#include "messages/league/site/site.hpp"
+#include "messages/runtime/text.hpp"
+#include "nodes/front/http/entity_tag.hpp"
+#include "nodes/front/http/percent_encoding.hpp"
+#include "nodes/front/page_files.hpp"
+#include "server/site/page_reader.hpp"
+
+#include <algorithm>
+
+namespace touchline::front {
+
+namespace {
+
+/// Parts of an address of the page, "league" among them: more than any page has.
+constexpr int max_address_parts = 16;
+
+/// Browsers show it as a picture or not at all, whatever is in it.
+http_response picture_response(const std::string& bytes, const http_request& request) {
+  http_response out;
+  auto etag = etag_of(bytes);
+  if (names_etag(request.header("if-none-match"), etag)) {
+    constexpr unsigned not_modified = 304;
+    out.status = not_modified;
+  } else {
+    out.body = bytes;
+    out.set("Content-Type", bytes.starts_with("\x89PNG") ? "image/png" : "image/jpeg");
+  }
+  out.set("ETag", std::move(etag));
+  out.set("Cache-Control", "no-cache");
+  out.set("Content-Security-Policy", "default-src 'none'; sandbox; frame-ancestors 'none'");
+  return out;
+}
+
+/// A private league looks like an unknown one wherever the API does not tell them apart either.
+pages::page page_for_problem(const problem& why, const exchange& x, const pages::language& words) {
+  if (x.config.public_reads && why.detail.code() == suspended_league({}).detail.code())
+    return pages::suspended_page(words);
+  if (why.code == UNAUTHENTICATED && x.config.public_reads)
+    return pages::private_page(words, why.detail.code() != private_league({}).detail.code());
+  return pages::not_found_page(words, !x.config.public_reads);
+}
+
+/// The page as it is embedded in the program. The browser then reads its content.
+http_response page_without_content(league_services& services, const exchange& x) {
+  ++services.pages_without_content;
+  return page_response(*find_page_file("/"), x.request);
+}
+
+http_response write_page(league_services& services, exchange& x) {
+  constexpr unsigned not_found = 404;
+  pages::page_query query;
+  if (const auto parameters = query_parameters(x.request.query))
+    query.insert(parameters->begin(), parameters->end());
+  const auto asked = query.find("language");
+  const auto& words = pages::choose_language(asked == query.end() ? "" : asked->second,
+                                             x.request.header("accept-language"));
+  const visitor_reads reads{services, x.began};
+  auto page = read_page(reads, pages::read_page_address(x.request.path), query, words);
+  if (!page && page.error().code != NOT_FOUND && page.error().code != UNAUTHENTICATED)
+    return page_without_content(services, x);
+  if (!page)
+    page = page_for_problem(page.error(), x, words);
+  services.note_staleness(x, reads.sources());
+  page->is_stale = x.stale_ms > 0;
+  if (!page->is_found)
+    x.request.headers.erase("if-none-match");
+  auto out = page_response(
+    pages::document_of(find_page_file("/")->bytes, *page, words, origin_of(x)), x.request);
+  out.set("Vary", "Accept-Encoding, Accept-Language");
+  if (!page->is_found)
+    out.status = not_found;
+  return out;
+}
+
+/// A table or matches within another web site, if the league allows that.
+http_response write_embedded_page(league_services& services, const exchange& x) {
+  auto out = page_response(*find_page_file("/page/embedded.html"), x.request);
+  SiteGet get;
+  get.set_league(x.path.field("league"));
+  if (check_key(field_names::league_key, get.league()))
+    return out;
+  if (const auto site = visitor_reads{services, x.began}.ask<Site>(get).get();
+      site && site->shown_elsewhere())
+    allow_frames(out);
+  return out;
+}
+
+void serve_crest(league_services& services, const shared_exchange& x) {
+  auto get = std::make_shared<CrestGet>();
+  get->set_league(x->path.field("league"));
+  if (x->path.malformed || check_key(field_names::league_key, get->league()))
+    return x->refuse(wrong(INVALID_ARGUMENT, "The path does not contain a valid league key."));
+  services.when_shown(x, nodes::league_address(get->league()), [&services, x, get] {
+    services.base.reader.ask(
+      *catalogue_data::find(number_of<CrestGet>), get, x->wanted, [x](const read_result& result) {
+        const auto& reply = result.reply;
+        x->stale_ms = std::max(x->stale_ms, result.stale_ms);
+        Crest crest;
+        if (!reply.ok() || !crest.ParseFromString(reply.body))
+          return x->refuse(problem_of({reply.ok() ? DAMAGED : reply.code, reply.text}));
+        x->respond(picture_response(crest.image(), x->request));
+      });
+  });
+}
+
+} // namespace
+
+void serve_league_page(league_services& services, const shared_exchange& x) {
+  auto& base = services.base;
+  // The page is sent without content rather than wait for a leader or refuse the visitor.
+  if ((!base.replicas && base.access.partition_without_leader())
+      || base.count_request(*x, std::nullopt) != 0
+      || !services.pages.post([&services, x] { x->respond(write_page(services, *x)); },
+                              x->request.share))
+    x->respond(page_without_content(services, *x));
+}
+
+void add_league_page_routes(route_list& routes, league_services& services) {
+  const auto add_page = [&routes, &services](const std::string& path) {
+    auto& added = routes.add({"GET", path, "page", permission::anyone,
+                              std::bind_front(serve_league_page, std::ref(services)), outside_api});
+    added.is_rate_limited = false;
+    added.is_shared = true;
+  };
+  for (const auto* path : {"/", "/search", "/notices/{pyramid}", "/privacy/{pyramid}",
+                           "/legal/{pyramid}", "/team/{pyramid}/{team}"})
+    add_page(path);
+  std::string address = "/league/{league}";
+  for (int parts = 2; parts <= max_address_parts; ++parts, address += "/{more}")
+    add_page(address);
+  routes.add({"GET", "/embed/{league}/{what}", "embedded-page", permission::anyone,
+              on_queue(services.pages, std::bind_front(write_embedded_page, std::ref(services))),
+              outside_api});
+  auto& crest
+    = routes.add({"GET", "/v1/leagues/{league}/crest/image", "crest.image", permission::reader,
+                  std::bind_front(serve_crest, std::ref(services)), outside_api});
+  crest.reads_replicas = true;
+  // An image element cannot send the header.
+  crest.prepare = [](exchange& x) { x.wanted.level = consistency::replica; };
+}
+
+} // namespace touchline::front
