@@ -47,9 +47,7 @@ void job_retries::fail(const std::string& subject, const std::string& work,
   auto& x = failed_[subject];
   if (++x.attempts == 1)
     x.first_ms = now_ms;
-  x.delay_ms
-    = std::min(std::max(2 * x.delay_ms, options_.first_delay_ms), options_.longest_delay_ms);
-  x.retry_ms = now_ms + x.delay_ms;
+  x.retry_ms = now_ms + options_.retries.delay_ms(x.attempts);
   x.keeps_failing = x.attempts >= failing_job_attempts && now_ms - x.first_ms >= failing_job_ms;
   if (problem != x.problem)
     spdlog::warn("{}", problem);

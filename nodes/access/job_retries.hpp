@@ -4,6 +4,7 @@
 
 #include "actors/runtime/time/clock.hpp"
 #include "messages/runtime/error.hpp"
+#include "touchline/retry_policy.hpp"
 
 #include <caf/fwd.hpp>
 #include <caf/telemetry/counter.hpp>
@@ -30,9 +31,7 @@ inline constexpr int64_t failing_job_ms = 5'000;
 struct job_options {
   /// The job's name in `nodes` and in the metrics' label `name`.
   std::string name;
-  /// The delay after the first failure. It doubles with each further one, up to the longest.
-  int64_t first_delay_ms = 1'000;
-  int64_t longest_delay_ms = 5'000;
+  retry_policy retries{.first_delay_ms = 1'000, .longest_delay_ms = 5'000};
   /// The job's own counter of failures, if it has one.
   caf::telemetry::int_counter* failures = nullptr;
 };
@@ -75,7 +74,6 @@ private:
   struct failed_work {
     uint64_t attempts = 0;
     int64_t first_ms = 0;
-    int64_t delay_ms = 0;
     int64_t retry_ms = 0;
     bool keeps_failing = false;
     std::string problem;

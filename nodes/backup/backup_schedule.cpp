@@ -37,9 +37,7 @@ backup_schedule::backup_schedule(caf::actor_system& system, actors::runtime& run
     started_ms_{time_.steady_ms()},
     attempts_{system,
               jobs,
-              {.name = "backup",
-               .first_delay_ms = patience_ms,
-               .longest_delay_ms = std::min(patience_ms, what_.every_ms)}},
+              {.name = "backup", .retries = {patience_ms, std::min(patience_ms, what_.every_ms)}}},
     thread_{[this] { run(); }} {}
 
 backup_schedule::~backup_schedule() {

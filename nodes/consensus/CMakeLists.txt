@@ -2,3 +2,5 @@
 touchline_library(consensus HEADERS standard
   LINKS tl::expected)
 target_link_libraries(touchline_consensus PRIVATE touchline_raft)
+# For touchline/retry_policy.hpp, which needs no library.
+target_include_directories(touchline_consensus PRIVATE ${PROJECT_SOURCE_DIR}/include)

@@ -1,5 +1,7 @@
 #include "nodes/consensus/member_flow.hpp"
 
+#include "touchline/retry_policy.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -50,10 +52,8 @@ bool member_flow::take_heartbeat(uint64_t now_ms) {
 std::optional<uint64_t> member_flow::take_check(uint64_t now_ms) {
   if ((in_flight_.empty() && !awaits_fence_) || now_ms < check_ms_)
     return std::nullopt;
-  check_interval_ms_
-    = std::min<uint64_t>(2 * std::max<uint64_t>(check_interval_ms_, options_->heartbeat_ms),
-                         options_->election_timeout_ms);
-  check_ms_ = now_ms + check_interval_ms_;
+  const retry_policy intervals{2 * int64_t{options_->heartbeat_ms}, options_->election_timeout_ms};
+  check_ms_ = now_ms + static_cast<uint64_t>(intervals.delay_ms(++checks_));
   return awaits_fence_ ? fence_ : sent();
 }
 
@@ -61,7 +61,7 @@ void member_flow::note_match(uint64_t match, uint64_t now_ms) {
   if (match <= match_)
     return;
   match_ = match;
-  check_interval_ms_ = 0;
+  checks_ = 0;
   check_ms_ = now_ms + options_->heartbeat_ms;
   start_period_if_due(now_ms);
   for (; !in_flight_.empty() && in_flight_.front().last <= match; in_flight_.pop_front()) {
@@ -82,7 +82,7 @@ void member_flow::note_answer(uint64_t rejected, uint64_t now_ms) {
     awaits_fence_ = true;
     ++fence_;
     check_ms_ = now_ms;
-    check_interval_ms_ = 0;
+    checks_ = 0;
   }
 }
 

@@ -81,7 +81,8 @@ private:
   uint64_t sent_ms_ = 0;
   uint64_t heard_ms_ = 0;
   uint64_t check_ms_ = 0;
-  uint64_t check_interval_ms_ = 0;
+  /// Checks without progress. The interval between them doubles.
+  uint64_t checks_ = 0;
 
   /// Bytes that were acknowledged in this period and in the one before.
   uint64_t period_ms_ = 0;

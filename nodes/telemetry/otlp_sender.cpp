@@ -2,6 +2,7 @@
 
 #include "messages/runtime/log_context.hpp"
 #include "messages/runtime/text.hpp"
+#include "touchline/retry_policy.hpp"
 
 #include <curl/curl.h>
 #include <nlohmann/json.hpp>
@@ -25,7 +26,7 @@ constexpr long request_ms = 10'000;
 constexpr std::chrono::seconds last_patience{1};
 
 constexpr unsigned attempts = 4;
-constexpr int64_t first_pause_ms = 500;
+constexpr retry_policy export_retries{.first_delay_ms = 500, .longest_delay_ms = 2'000};
 /// What a collector may ask for at most.
 constexpr int64_t longest_pause_ms = 30'000;
 
@@ -185,11 +186,10 @@ size_t otlp_sender::send(const std::string& body, size_t count) {
     block_broken_pipe();
     connection_ = std::make_unique<connection>(*this);
   }
-  auto wait_ms = first_pause_ms;
-  for (unsigned attempt = 1;; ++attempt, wait_ms *= 2) {
+  for (unsigned attempt = 1;; ++attempt) {
     auto outcome = connection_->post(body);
     if (outcome.sent || !outcome.again || attempt == attempts
-        || !pause(std::max(some_of(wait_ms), outcome.wait_ms))) {
+        || !pause(std::max(some_of(export_retries.delay_ms(attempt)), outcome.wait_ms))) {
       note(outcome.sent, outcome.why);
       if (outcome.sent && outcome.rejected > 0 && !std::exchange(told_rejected_, true))
         spdlog::warn("the collector {} rejects some {}, which are counted as dropped: {}",

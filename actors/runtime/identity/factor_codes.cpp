@@ -2,6 +2,7 @@
 
 #include "messages/runtime/account_refusals.hpp"
 #include "touchline/entity.hpp"
+#include "touchline/retry_policy.hpp"
 
 #include <openssl/evp.h>
 #include <openssl/hmac.h>
@@ -105,9 +106,8 @@ std::optional<int64_t> matching_step(std::string_view key, std::string_view code
 std::optional<refusal> check_code_wait(const SecondFactor& factor, int64_t time_ms) {
   if (factor.failures() < free_code_guesses)
     return std::nullopt;
-  auto wait_ms = first_code_wait_ms;
-  for (auto i = free_code_guesses; i < factor.failures() && wait_ms < longest_code_wait_ms; ++i)
-    wait_ms = std::min(wait_ms * 2, longest_code_wait_ms);
+  constexpr retry_policy waits{first_code_wait_ms, longest_code_wait_ms};
+  const auto wait_ms = waits.delay_ms(factor.failures() - free_code_guesses + 1);
   const auto until_ms = factor.failed_ms() + wait_ms;
   if (is_due_or_misdated(until_ms, time_ms, wait_ms))
     return std::nullopt;

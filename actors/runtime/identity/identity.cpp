@@ -12,6 +12,7 @@
 #include "messages/runtime/revision.hpp"
 #include "messages/runtime/seen_revision.hpp"
 #include "messages/runtime/text.hpp"
+#include "touchline/retry_policy.hpp"
 
 #include <algorithm>
 #include <set>
@@ -146,10 +147,8 @@ bool sets_password(const IdentityState& now, uint64_t number, int64_t time_ms) {
 int64_t open_again_ms(const Guesser& x) {
   if (x.failures() < free_guesses)
     return x.last_ms();
-  auto wait_ms = first_wait_ms;
-  for (auto i = free_guesses; i < x.failures() && wait_ms < longest_wait_ms; ++i)
-    wait_ms *= 2;
-  return x.last_ms() + std::min(wait_ms, longest_wait_ms);
+  constexpr retry_policy waits{first_wait_ms, longest_wait_ms};
+  return x.last_ms() + waits.delay_ms(x.failures() - free_guesses + 1);
 }
 
 bool is_forgotten(const Guesser& x, int64_t time_ms) {

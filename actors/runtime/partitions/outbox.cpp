@@ -1,6 +1,7 @@
 #include "actors/runtime/partitions/outbox.hpp"
 
 #include "messages/runtime/trace_context.hpp"
+#include "touchline/retry_policy.hpp"
 
 #include <algorithm>
 
@@ -183,7 +184,8 @@ std::vector<delivery> outbox::take_ready() {
 }
 
 int64_t outbox::patience(const pair_queue& queue) const {
-  return redelivery_ms_ << std::min(queue.redeliveries, max_redelivery_doublings);
+  const retry_policy redeliveries{redelivery_ms_, redelivery_ms_ << max_redelivery_doublings};
+  return redeliveries.delay_ms(uint64_t{queue.redeliveries} + 1);
 }
 
 std::vector<delivery> outbox::take_overdue(int64_t now_ms) {

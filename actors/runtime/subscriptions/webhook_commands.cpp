@@ -3,6 +3,7 @@
 #include "actors/runtime/subscriptions/webhook_rules.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/revision.hpp"
+#include "touchline/retry_policy.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -66,10 +67,9 @@ void begin_webhook_wait(WebhookStatus& status, const header& head) {
 }
 
 int64_t webhook_retry_delay_ms(const WebhookReport& report, uint32_t failures) {
-  auto delay_ms = std::clamp<int64_t>(report.first_retry_ms(), 1, max_webhook_retry_ms);
-  for (uint32_t i = 1; i < failures && delay_ms < max_webhook_retry_ms; ++i)
-    delay_ms *= 2;
-  delay_ms = std::min(std::max(delay_ms, report.retry_after_ms()), max_webhook_retry_ms);
+  const retry_policy retries{std::max<int64_t>(report.first_retry_ms(), 1), max_webhook_retry_ms};
+  const auto delay_ms
+    = std::clamp(report.retry_after_ms(), retries.delay_ms(failures), max_webhook_retry_ms);
   // The report has the random ID of its lease, so its hash is as good as a random number.
   const auto choices = static_cast<uint64_t>(max_webhook_jitter_ms(delay_ms)) + 1;
   return delay_ms + static_cast<int64_t>(content_hash(0, report) % choices);

@@ -1,6 +1,6 @@
 #include "actors/runtime/supervision/restart_policy.hpp"
 
-#include <algorithm>
+#include "touchline/retry_policy.hpp"
 
 namespace touchline::actors {
 
@@ -8,10 +8,7 @@ std::optional<int64_t> restart_tracker::note_failure(int64_t now_ms, unsigned fa
   if (recent(now_ms) >= policy_.intensity)
     return std::nullopt;
   restarts_.push_back(now_ms);
-  auto delay = policy_.backoff_min_ms;
-  for (unsigned i = 1; i < failures_in_a_row && delay < policy_.backoff_max_ms; ++i)
-    delay *= 2;
-  return std::min(delay, policy_.backoff_max_ms);
+  return retry_policy{policy_.backoff_min_ms, policy_.backoff_max_ms}.delay_ms(failures_in_a_row);
 }
 
 unsigned restart_tracker::recent(int64_t now_ms) {

@@ -1,6 +1,7 @@
 #include "nodes/backup/places/bucket_connection.hpp"
 
 #include "messages/runtime/text.hpp"
+#include "touchline/retry_policy.hpp"
 
 #include <curl/curl.h>
 #include <pugixml.hpp>
@@ -246,7 +247,8 @@ bucket_connection::outcome bucket_connection::attempt(const bucket_request& what
 bool bucket_connection::wait_before_retry(int attempts, std::int64_t asked_ms) const {
   using std::chrono::steady_clock;
   constexpr std::chrono::milliseconds step{25};
-  const auto least_ms = first_bucket_pause_ms << (attempts - 1);
+  constexpr retry_policy retries{first_bucket_pause_ms, max_bucket_pause_ms};
+  const auto least_ms = retries.delay_ms(static_cast<uint64_t>(attempts));
   std::random_device random;
   const auto pause_ms = std::max(
     asked_ms, least_ms + std::uniform_int_distribution<std::int64_t>{0, least_ms / 2}(random));

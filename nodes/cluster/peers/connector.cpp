@@ -2,6 +2,7 @@
 
 #include "nodes/cluster/peers/tls_sessions.hpp"
 #include "nodes/configuration/host_port.hpp"
+#include "touchline/retry_policy.hpp"
 
 #include <caf/io/middleman.hpp>
 #include <caf/openssl/manager.hpp>
@@ -198,8 +199,10 @@ caf::io::middleman_actor connector::own_caller() const {
 void connector::hold(target& x) {
   constexpr int64_t idle_ms = 100;
   auto caller = own_caller();
-  auto backoff = options_.backoff_min_ms;
-  int64_t hold_ms = 0;
+  const retry_policy reconnects{options_.backoff_min_ms, options_.backoff_max_ms};
+  constexpr retry_policy unstable_link{lived_ms, unstable_link_ms};
+  uint64_t failures = 0;
+  uint64_t unstable_connections = 0;
   int64_t held_until_ms = 0;
   for (;;) {
     {
@@ -222,15 +225,13 @@ void connector::hold(target& x) {
     }
     const auto ended = environment_->time->steady_ms();
     if (connected && ended - began > lived_ms)
-      backoff = options_.backoff_min_ms;
+      failures = 0;
     if (connected) {
-      hold_ms = is_relayed && ended - began < unstable_link_ms
-                  ? std::clamp(2 * hold_ms, lived_ms, unstable_link_ms)
-                  : 0;
-      held_until_ms = ended + hold_ms;
+      const auto is_unstable = is_relayed && ended - began < unstable_link_ms;
+      unstable_connections = is_unstable ? unstable_connections + 1 : 0;
+      held_until_ms = ended + (is_unstable ? unstable_link.delay_ms(unstable_connections) : 0);
     }
-    pause(x, backoff);
-    backoff = std::min(2 * backoff, options_.backoff_max_ms);
+    pause(x, reconnects.delay_ms(++failures));
   }
   // It heeds no other reason.
   if (caller)

@@ -1,6 +1,7 @@
 #include "nodes/cluster/peers/link_map.hpp"
 
 #include "nodes/cluster/health/troubles.hpp"
+#include "touchline/retry_policy.hpp"
 
 #include <fmt/format.h>
 
@@ -78,10 +79,8 @@ std::optional<uint32_t> link_map::next_relay(uint32_t node, int64_t now_ms) {
   auto& tried = attempts_.try_emplace(node, attempts{now_ms, 0}).first->second;
   if (now_ms < tried.next_ms)
     return std::nullopt;
-  constexpr uint32_t max_doublings = 8;
-  tried.next_ms = now_ms
-                  + std::min(max_relay_attempt_ms,
-                             min_relay_attempt_ms << std::min(tried.count, max_doublings));
+  constexpr retry_policy retries{min_relay_attempt_ms, max_relay_attempt_ms};
+  tried.next_ms = now_ms + retries.delay_ms(uint64_t{tried.count} + 1);
   // The ids spread different links over the relays.
   return relays[(self_ + node + tried.count++) % relays.size()];
 }

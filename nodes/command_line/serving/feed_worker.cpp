@@ -26,8 +26,7 @@ feed_worker::feed_worker(task_host host)
     retries_{host_.system,
              host_.jobs,
              {.name = "feeds",
-              .first_delay_ms = feed_look_interval.count(),
-              .longest_delay_ms = longest_feed_retry_ms,
+              .retries = {feed_look_interval.count(), longest_feed_retry_ms},
               .failures = host_.system.metrics().counter_singleton(
                 "touchline", "feed-failures",
                 "Failed attempts to extend feeds, which will be retried.", "1", true)}},

@@ -4,6 +4,7 @@
 #include "nodes/command_line/serving/marked_output.hpp"
 #include "nodes/command_line/serving/run_node.hpp"
 #include "nodes/security/child_process.hpp"
+#include "touchline/retry_policy.hpp"
 
 #include <algorithm>
 #include <array>
@@ -110,7 +111,8 @@ struct child {
   bool was_started = false;
   int64_t started_ms = 0;
   /// The delay before the next start, should it die now.
-  int64_t delay_ms = 0;
+  /// Failures since it last ran for `stable_ms`.
+  uint64_t failures = 0;
   std::optional<int64_t> start_at_ms;
   /// Nobody starts it again, and it ended in order.
   bool in_order = false;
@@ -257,11 +259,12 @@ private:
   }
 
   void start_later(child& x, const std::string& why) {
-    auto stable = now_ms() - x.started_ms >= options_.stable_ms;
-    x.delay_ms = x.delay_ms == 0 || stable ? options_.backoff_min_ms
-                                           : std::min(2 * x.delay_ms, options_.backoff_max_ms);
-    x.start_at_ms = now_ms() + x.delay_ms;
-    say(x.what->name + ' ' + why + ". Restarting it in " + std::to_string(x.delay_ms) + " ms.");
+    if (now_ms() - x.started_ms >= options_.stable_ms)
+      x.failures = 0;
+    const retry_policy restarts{options_.backoff_min_ms, options_.backoff_max_ms};
+    const auto delay_ms = restarts.delay_ms(++x.failures);
+    x.start_at_ms = now_ms() + delay_ms;
+    say(x.what->name + ' ' + why + ". Restarting it in " + std::to_string(delay_ms) + " ms.");
   }
 
   // -- waiting ------------------------------------------------------------------------------------
