@@ -33,7 +33,7 @@ struct measured_season {
   std::exit(1);
 }
 
-measured_season play_season(nodes::pyramid_player& player, const std::filesystem::path& folder) {
+measured_season play_season(server::pyramid_player& player, const std::filesystem::path& folder) {
   measured_season result;
   auto played_before = player.played_now();
   auto begin = std::chrono::steady_clock::now();
@@ -74,19 +74,20 @@ double mean_seconds(const std::vector<measured_season>& seasons, size_t from, si
 int main(int argc, char** argv) {
   auto count = std::max(1, argc > 1 ? std::atoi(argv[1]) : 25);
   auto seed = argc > 2 ? std::strtoull(argv[2], nullptr, 10) : 7;
-  auto config = nodes::read_pyramid(std::string{touchline::paths::source} + "/config/england.conf");
+  auto config
+    = server::read_pyramid(std::string{touchline::paths::source} + "/config/england.conf");
   if (!config)
     stop(config.error());
-  auto model = nodes::pyramid_model::make(*config, seed);
+  auto model = server::pyramid_model::make(*config, seed);
   if (!model)
     stop(model.error());
   scratch_folder folder;
   nodes::configuration bulk;
   bulk.writes_in_bulk = true;
   auto access = start<nodes::embedded_access>(folder.path(), bulk);
-  nodes::progress silent{nullptr};
+  server::progress silent{nullptr};
   auto begin = std::chrono::steady_clock::now();
-  nodes::pyramid_player player{*access, *config, std::move(*model), seed, 0, silent};
+  server::pyramid_player player{*access, *config, std::move(*model), seed, 0, silent};
   if (auto opened = player.open(); !opened)
     stop(opened.error().text);
   std::printf("season     seconds passiv.  matches/s resident MiB  anonymous MiB data file MiB\n");

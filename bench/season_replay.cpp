@@ -15,11 +15,11 @@ using namespace touchline::bench;
 
 int main(int argc, char** argv) {
   auto seasons = std::max(1, argc > 1 ? std::atoi(argv[1]) : 20);
-  auto file = nodes::read_season_file(
+  auto file = server::read_season_file(
     std::string{touchline::paths::source} + "/data/2022-23/en.1.json", {});
   nodes::configuration config;
-  const nodes::league_settings settings;
-  auto sponsors = nodes::sponsor_messages(settings.sponsors);
+  const server::league_settings settings;
+  auto sponsors = server::sponsor_messages(settings.sponsors);
   std::vector<double> times;
   int64_t messages = 0;
   uint64_t syncs = 0;
@@ -27,8 +27,8 @@ int main(int argc, char** argv) {
     scratch_folder folder;
     auto access = start_access(folder.path());
     auto& node = access->node();
-    nodes::progress silent{nullptr};
-    nodes::season_importer importer{*access, 0, silent};
+    server::progress silent{nullptr};
+    server::season_importer importer{*access, 0, silent};
     auto begin = std::chrono::steady_clock::now();
     auto played = importer.replay(file->seasons.front(), {}, "en.1.json", sponsors, settings.rules);
     times.push_back(seconds_since(begin));

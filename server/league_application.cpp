@@ -31,19 +31,19 @@
 #include "actors/league/treasury/treasury.hpp"
 #include "messages/league/league_messages.hpp"
 #include "messages/league/privacy/league_policy.hpp"
-#include "server/program/league_commands.hpp"
-#include "server/program/league_effects.hpp"
 #include "server/forecasts/forecast_desk.hpp"
-#include "server/program/league_message_rules.hpp"
 #include "server/league_data/league_move_rules.hpp"
 #include "server/people/duplicates.hpp"
+#include "server/people/people_view.hpp"
+#include "server/program/league_commands.hpp"
+#include "server/program/league_effects.hpp"
+#include "server/program/league_message_rules.hpp"
 #include "server/program/league_routes.hpp"
 #include "server/program/league_shell.hpp"
+#include "server/quotas/usage_view.hpp"
 #include "server/shared/structure/entry_views.hpp"
 #include "server/shared/structure/league_view.hpp"
-#include "server/people/people_view.hpp"
 #include "server/shared/structure/rules_view.hpp"
-#include "server/quotas/usage_view.hpp"
 
 namespace touchline {
 
@@ -84,15 +84,15 @@ application league_application() {
   app.workflow<actors::run_sign_up>("sign-up", {.expire_after = actors::finished_sign_up_lifetime});
 
   app.extend<access_policy>(std::make_shared<league_policy>());
-  app.extend<nodes::message_rules>(std::make_shared<nodes::league_message_rules>());
-  app.extend<nodes::side_read_factory>(std::make_shared<nodes::forecast_factory>());
-  nodes::add_league_view(app);
-  nodes::add_entry_views(app);
-  nodes::add_rules_view(app);
+  app.extend<nodes::message_rules>(std::make_shared<server::league_message_rules>());
+  app.extend<nodes::side_read_factory>(std::make_shared<server::forecast_factory>());
+  server::add_league_view(app);
+  server::add_entry_views(app);
+  server::add_rules_view(app);
   people::add_players_view(app);
-  nodes::add_people_view(app);
-  nodes::add_usage_views(app);
-  nodes::add_effects(app);
+  server::add_people_view(app);
+  server::add_usage_views(app);
+  server::add_effects(app);
   add_routes(app);
   add_commands(app);
   add_shell_commands(app);

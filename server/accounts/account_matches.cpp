@@ -22,7 +22,7 @@
 #include <utility>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -74,8 +74,9 @@ std::set<std::string> refereed_teams(const AccountMatches::Competition& x,
 
 class account_match_reader {
 public:
-  account_match_reader(league_access& access, const Grant& who, const AccountMatchesRequest& asked,
-                       const publication_lookup& published, int64_t now_ms)
+  account_match_reader(nodes::league_access& access, const Grant& who,
+                       const AccountMatchesRequest& asked, const publication_lookup& published,
+                       int64_t now_ms)
     : reads_{access},
       who_{who},
       asked_{asked},
@@ -304,7 +305,7 @@ bool is_open_or_recent(const FixtureList& list, const Fixture& match, const std:
          && (match.has_score() ? match.date() >= since : is_open(match) && !list.complete());
 }
 
-tl::expected<AccountMatches, refusal> read_account_matches(league_access& access,
+tl::expected<AccountMatches, refusal> read_account_matches(nodes::league_access& access,
                                                            view_reader& views, const Grant& who,
                                                            const AccountMatchesRequest& asked,
                                                            const publication_lookup& published,
@@ -325,4 +326,4 @@ tl::expected<AccountMatches, refusal> read_account_matches(league_access& access
   return account_match_reader{access, who, asked, published, now_ms}.read(*league);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -12,7 +12,7 @@
 #include <functional>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Gives what a league publishes about the entity at an address. May block.
 using publication_lookup = std::function<publication(const std::string& address)>;
@@ -22,7 +22,7 @@ inline constexpr int referee_squad_days = 28;
 
 /// Each part is checked and filtered as if `who` had sent its read message, except that a referee
 /// sees all players of their own matches. Blocks.
-tl::expected<AccountMatches, refusal> read_account_matches(league_access& access,
+tl::expected<AccountMatches, refusal> read_account_matches(nodes::league_access& access,
                                                            view_reader& views, const Grant& who,
                                                            const AccountMatchesRequest& asked,
                                                            const publication_lookup& published,
@@ -31,4 +31,4 @@ tl::expected<AccountMatches, refusal> read_account_matches(league_access& access
 /// Whether a match is still to be played, or was played on or after the date `since`.
 bool is_open_or_recent(const FixtureList& list, const Fixture& match, const std::string& since);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -19,13 +19,13 @@
 #include <memory>
 #include <utility>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
 constexpr std::string_view confirmation_purpose = "touchline confirmation 1";
 
-constexpr std::array confirmation_fields{credential_field{
+constexpr std::array confirmation_fields{front::credential_field{
   "code", "string", true, "A code from the authenticator app, or a recovery code"}};
 
 /// A confirmation is this text and the time of its issue, so it works only with the same token.
@@ -33,7 +33,7 @@ std::string confirmed_session(const Grant& who) {
   return who.account() + ' ' + who.token() + ' ';
 }
 
-bool has_confirmation(const gateway& services, const exchange& x) {
+bool has_confirmation(const front::gateway& services, const front::exchange& x) {
   const auto content = nodes::unseal_text(services.key, confirmation_purpose,
                                           x.request.header("touchline-confirmation"));
   const auto session = confirmed_session(*x.holder);
@@ -113,7 +113,7 @@ phrase confirmation_required() {
 }
 
 /// For a command that comes without a confirmation. Blocks.
-std::optional<refusal> check_unconfirmed(const gateway& services, const exchange& x) {
+std::optional<refusal> check_unconfirmed(const front::gateway& services, const front::exchange& x) {
   const auto client = services.client_for(x.sender());
   const auto account = read_account_if_any(*client, touchline::text_field(*x.message, "account"));
   if (!account)
@@ -123,21 +123,21 @@ std::optional<refusal> check_unconfirmed(const gateway& services, const exchange
   return refuse_if_confirmable(*client, x.holder->account(), confirmation_required());
 }
 
-http_response issue_confirmation(const gateway& services, const exchange& x,
-                                 nodes::authentication& accounts) {
-  const auto body = read_credentials(confirmation_fields, x.request);
+front::http_response issue_confirmation(const front::gateway& services, const front::exchange& x,
+                                        nodes::authentication& accounts) {
+  const auto body = front::read_credentials(confirmation_fields, x.request);
   if (!body)
-    return response_of(body.error());
+    return front::response_of(body.error());
   AccountConfirm command;
   command.set_account(x.holder->account());
   command.set_code(body->value("code", ""));
   command.set_wrapping_key(nodes::factor_wrapping_key(services.key, command.account()));
   constexpr size_t id_bytes = 16;
   if (const auto reply = accounts.client().ask(nodes::random_hex(id_bytes), command); !reply.ok())
-    return response_of(password_problem({reply.code, reply.text}, accounts));
+    return front::response_of(front::password_problem({reply.code, reply.text}, accounts));
   const auto now_ms = services.time.now_ms();
   const auto content = confirmed_session(*x.holder) + std::to_string(now_ms);
-  auto out = json_response(
+  auto out = front::json_response(
     {{"confirmation", nodes::seal_text(services.key, confirmation_purpose, content)},
      {"expires_ms", now_ms + confirmation_lifetime_ms}});
   out.set("Cache-Control", "no-store");
@@ -146,30 +146,31 @@ http_response issue_confirmation(const gateway& services, const exchange& x,
 
 } // namespace
 
-void add_confirmation_route(route_list& routes, gateway& services) {
-  const auto serve = [&services](const shared_exchange& x) {
+void add_confirmation_route(front::route_list& routes, front::gateway& services) {
+  const auto serve = [&services](const front::shared_exchange& x) {
     if (x->path.field("account") != x->holder->account())
-      return x->refuse(wrong(FORBIDDEN, phrase("account.confirm-own-only",
-                                               "You can enter a code only for your own account.")));
-    serve_password(services, x, x->holder->account(),
-                   [&services, x](const std::string&, nodes::authentication& accounts) {
-                     return issue_confirmation(services, *x, accounts);
-                   });
+      return x->refuse(
+        front::wrong(FORBIDDEN, phrase("account.confirm-own-only",
+                                       "You can enter a code only for your own account.")));
+    front::serve_password(services, x, x->holder->account(),
+                          [&services, x](const std::string&, nodes::authentication& accounts) {
+                            return issue_confirmation(services, *x, accounts);
+                          });
   };
-  const auto reply = json_schema::object_of(
-    {{"confirmation",
-      json_schema::text("Send this in the header Touchline-Confirmation, with the same token.")},
-     {"expires_ms", json_schema::number("When it expires, in milliseconds since 1970.")}});
+  const auto reply = front::json_schema::object_of(
+    {{"confirmation", front::json_schema::text(
+                        "Send this in the header Touchline-Confirmation, with the same token.")},
+     {"expires_ms", front::json_schema::number("When it expires, in milliseconds since 1970.")}});
   routes.add({"POST", "/v1/accounts/{account}/second-factor/confirmation", "factor.confirm",
               permission::signed_in, serve,
-              route_description{
+              front::route_description{
                 .summary = "Enter a code from your second factor, before you add an administrator",
                 .parameters = {{"account", "path", "The caller's own account"}},
-                .request = {"FactorCode", credentials_schema(confirmation_fields)},
+                .request = {"FactorCode", front::credentials_schema(confirmation_fields)},
                 .response = {"FactorConfirmation", reply}}});
 }
 
-bool may_need_confirmation(const exchange& x) {
+bool may_need_confirmation(const front::exchange& x) {
   const auto number = x.where.found->info->number;
   if (number == number_of<AccountCreate>)
     return opens_administrator_account(*x.message, {});
@@ -182,20 +183,22 @@ bool may_need_confirmation(const exchange& x) {
 }
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
-void when_confirmed(gateway& services, const shared_exchange& x, std::function<void()> then) {
+void when_confirmed(front::gateway& services, const front::shared_exchange& x,
+                    std::function<void()> then) {
   if (has_confirmation(services, *x))
     return then();
   const auto check = [&services, x, then = std::move(then)] {
     if (const auto why = check_unconfirmed(services, *x))
-      return x->refuse(problem_of(*why));
+      return x->refuse(front::problem_of(*why));
     then();
   };
   if (!services.pools.account_jobs.post(check, x->request.share))
-    x->refuse(wrong(OVERLOADED, server_busy()));
+    x->refuse(front::wrong(OVERLOADED, front::server_busy()));
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
-std::optional<refusal> check_join_confirmed(const gateway& services, const exchange& x,
+std::optional<refusal> check_join_confirmed(const front::gateway& services,
+                                            const front::exchange& x,
                                             const std::string& other_token) {
   const auto& caller = x.holder->account();
   // No league's administrators can change an account that belongs to no league.
@@ -216,4 +219,4 @@ std::optional<refusal> check_join_confirmed(const gateway& services, const excha
   return refuse_if_confirmable(*client, caller, confirmation_required());
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

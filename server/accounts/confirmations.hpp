@@ -10,24 +10,26 @@
 #include <optional>
 #include <string>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// One code covers the several commands that hand an account over, and their retries.
 inline constexpr int64_t confirmation_lifetime_ms = int64_t{5} * 60'000;
 
 /// The route that exchanges a code for a confirmation of the caller's token.
-void add_confirmation_route(route_list& routes, gateway& services);
+void add_confirmation_route(front::route_list& routes, front::gateway& services);
 
 /// False if the exchange's command needs no confirmation, whatever the accounts' state.
-bool may_need_confirmation(const exchange& x);
+bool may_need_confirmation(const front::exchange& x);
 
 /// Calls `then` if the command needs no confirmation or has one, and otherwise refuses it.
-void when_confirmed(gateway& services, const shared_exchange& x, std::function<void()> then);
+void when_confirmed(front::gateway& services, const front::shared_exchange& x,
+                    std::function<void()> then);
 
 /// Joining two leagues makes the administrators of each into administrators of the other. The
 /// caller therefore needs a confirmation, and `other_token` must come from a sign-in for this
 /// purpose, if their accounts have a second factor. Blocks.
-std::optional<refusal> check_join_confirmed(const gateway& services, const exchange& x,
+std::optional<refusal> check_join_confirmed(const front::gateway& services,
+                                            const front::exchange& x,
                                             const std::string& other_token);
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -11,9 +11,11 @@
 
 #include <algorithm>
 
-namespace touchline::front {
+namespace touchline::server {
 
-namespace json_schema {
+namespace schemas {
+
+using namespace front::json_schema;
 
 namespace {
 
@@ -30,7 +32,7 @@ json new_link_schema() {
 
 } // namespace
 
-} // namespace json_schema
+} // namespace schemas
 
 namespace {
 
@@ -64,8 +66,8 @@ bool show_to_secretary(const Grant& holder, AccountDetails& x) {
   return x.account().find(link_account_part) == std::string::npos;
 }
 
-void serve_account_list(gateway& services, const shared_exchange& x) {
-  auto query = read_account_query(x->request, "pyramid");
+void serve_account_list(front::gateway& services, const front::shared_exchange& x) {
+  auto query = front::read_account_query(x->request, "pyramid");
   if (!query)
     return x->refuse(query.error());
   const auto& holder = *x->holder;
@@ -76,14 +78,14 @@ void serve_account_list(gateway& services, const shared_exchange& x) {
   if (holder.role() == TEAM_OWNER && query->tenant.empty())
     query->is_global = true;
   if (is_secretary_in(holder, query->tenant))
-    return list_accounts(services, x, *query,
-                         std::bind_front(show_to_secretary, std::cref(holder)));
+    return front::list_accounts(services, x, *query,
+                                std::bind_front(show_to_secretary, std::cref(holder)));
   if (holder.role() == TEAM_OWNER && belongs_to(holder, query->tenant))
-    return list_accounts(services, x, *query,
-                         std::bind_front(show_to_colleague, std::cref(holder)));
+    return front::list_accounts(services, x, *query,
+                                std::bind_front(show_to_colleague, std::cref(holder)));
   if (sees_all(holder, query->tenant))
-    return list_accounts(services, x, *query);
-  x->refuse(wrong(
+    return front::list_accounts(services, x, *query);
+  x->refuse(front::wrong(
     FORBIDDEN,
     phrase(
       "route.cannot-list-accounts",
@@ -93,16 +95,19 @@ void serve_account_list(gateway& services, const shared_exchange& x) {
 
 } // namespace
 
-void add_league_account_routes(route_list& routes, league_services& services) {
+void add_league_account_routes(front::route_list& routes, league_services& services) {
   auto& base = services.base;
-  auto list = describe_account_list("List the accounts of an administrator's league or of a club "
-                                    "official's teams, one page at a time");
-  list.parameters.insert(list.parameters.begin(),
-                         route_parameter{"pyramid", "query", "Only accounts of this league"});
+  auto list
+    = front::describe_account_list("List the accounts of an administrator's league or of a club "
+                                   "official's teams, one page at a time");
+  list.parameters.insert(
+    list.parameters.begin(),
+    front::route_parameter{"pyramid", "query", "Only accounts of this league"});
   routes.add({"GET", "/v1/accounts", "account.list", permission::signed_in,
               std::bind_front(serve_account_list, std::ref(base)), std::move(list)});
 
-  const auto links = on_queue(services.league_reads, [&base, &services](const exchange& x) {
+  const auto links = front::on_queue(services.league_reads, [&base,
+                                                             &services](const front::exchange& x) {
     // Only a node's own router knows the revision.
     const auto& router = base.around.routes ? *base.around.routes : base.access.routes();
     return answer_links(
@@ -111,17 +116,17 @@ void add_league_account_routes(route_list& routes, league_services& services) {
   });
   routes.add(
     {"POST", "/v1/links", "link.create", permission::signed_in, links,
-     route_description{
+     front::route_description{
        .summary = "Create a read-only link for a calendar, a spreadsheet or a team's parents",
-       .request = {"NewLink", json_schema::new_link_schema()},
+       .request = {"NewLink", schemas::new_link_schema()},
        .status = "201",
        .response = {"MadeLink"},
        .messages = {Link::descriptor()}}});
-  routes.add(
-    {"DELETE", "/v1/links/{link}", "link.revoke", permission::signed_in, links,
-     route_description{.summary = "Revoke a link, so that its key stops working",
-                       .parameters = {{"link", "path", "The link's ID, as returned by link.list"}},
-                       .response = {"Link"}}});
+  routes.add({"DELETE", "/v1/links/{link}", "link.revoke", permission::signed_in, links,
+              front::route_description{
+                .summary = "Revoke a link, so that its key stops working",
+                .parameters = {{"link", "path", "The link's ID, as returned by link.list"}},
+                .response = {"Link"}}});
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

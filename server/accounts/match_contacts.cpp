@@ -9,9 +9,9 @@
 #include "messages/league/matches/match_desk.hpp"
 #include "messages/league/pyramid.hpp"
 #include "nodes/application/built_in_views.hpp"
+#include "server/accounts/account_matches.hpp"
 #include "server/shared/gateway/league_query.hpp"
 #include "server/shared/gateway/route_groups.hpp"
-#include "server/accounts/account_matches.hpp"
 #include "server/shared/reads/optional_reads.hpp"
 
 #include <algorithm>
@@ -20,7 +20,7 @@
 #include <utility>
 #include <vector>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -60,7 +60,7 @@ struct match_officials {
   }
 };
 
-std::string read_match_referee(nodes::optional_reads& reads, const MatchContactList& asked,
+std::string read_match_referee(optional_reads& reads, const MatchContactList& asked,
                                const Fixture& match) {
   DeskGet question;
   question.set_league(asked.league());
@@ -105,7 +105,7 @@ query_result<MatchContactList> read_shared_phones(const match_officials& officia
 
 query_result<MatchContactList> list_match_contacts(const MatchContactList& asked,
                                                    const league_query& query) {
-  nodes::optional_reads reads{query.access};
+  optional_reads reads{query.access};
   const auto list = reads.of_season<FixtureList, FixtureListGet>(asked.league(), asked.season());
   const auto match = std::ranges::find(list.fixtures(), asked.number(), &Fixture::number);
   if (match == list.fixtures().end())
@@ -117,7 +117,7 @@ query_result<MatchContactList> list_match_contacts(const MatchContactList& asked
     return tl::unexpected{*failure};
   const auto since = actors::local_date(query.current.now_ms() - match_contact_days * 86'400'000,
                                         list.rules().time_zone());
-  if (!officials.side_of(query.who) || !nodes::is_open_or_recent(list, *match, since))
+  if (!officials.side_of(query.who) || !is_open_or_recent(list, *match, since))
     return MatchContacts{};
   return read_shared_phones(officials, query);
 }
@@ -129,4 +129,4 @@ void add_contact_query(application& app) {
   add_league_query<MatchContactList>(app, list_match_contacts, league_pool);
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

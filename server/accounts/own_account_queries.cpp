@@ -4,12 +4,12 @@
 #include "messages/league/matches/account_matches.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "nodes/access/connect_access.hpp"
-#include "server/shared/gateway/reading_links.hpp"
-#include "server/shared/gateway/league_query.hpp"
-#include "server/shared/gateway/route_groups.hpp"
 #include "server/accounts/account_matches.hpp"
+#include "server/shared/gateway/league_query.hpp"
+#include "server/shared/gateway/reading_links.hpp"
+#include "server/shared/gateway/route_groups.hpp"
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -19,7 +19,7 @@ query_result<RightsGet> list_own_rights(const RightsGet&, const league_query& qu
   rights.set_has_cluster(dynamic_cast<nodes::cluster_access*>(&query.access) != nullptr);
   auto& hosting = query.services.hosting;
   if (const auto terms = hosting.wait_for(std::string{tenant_of_account(query.who.account())},
-                                          consistency::leader, rules_timeout_ms)) {
+                                          front::consistency::leader, rules_timeout_ms)) {
     if ((*terms)->has_suspension())
       rights.set_suspension_reason((*terms)->suspension().reason());
     if (actors::has_limits(actors::effective_quotas(**terms, hosting.configured())))
@@ -36,7 +36,7 @@ query_result<AccountMatchesRequest> list_own_matches(const AccountMatchesRequest
     return refuse(FORBIDDEN,
                   phrase("route.own-matches-only",
                          "An account can only list its own matches, in its own league."));
-  return nodes::read_account_matches(
+  return read_account_matches(
     query.access, query.current.views(), query.who, asked,
     [&query](const std::string& address) { return query.services.published.wait_for(address); },
     query.current.now_ms());
@@ -62,4 +62,4 @@ void add_own_account_queries(application& app) {
   add_league_query<LinkList>(app, list_own_links, league_pool);
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -59,7 +59,7 @@ using alert_map = std::map<problem_key, alert>;
 /// The alerts of one server. All durations are running time, so the time of day does not matter.
 class alert_book {
 public:
-  explicit alert_book(const nodes::alert_settings& settings)
+  explicit alert_book(const server::alert_settings& settings)
     : delay_ms_{settings.delay_ms},
       reminder_ms_{settings.reminder_ms} {}
 

@@ -155,7 +155,7 @@ void add_news(mail::letter& email, const problem_key& key, const alert& x) {
   email.parts.push_back({fmt::format("See operator/{} in the manual.", help->page)});
 }
 
-mail::letter empty_email(const nodes::mail_settings& settings, const std::string& server,
+mail::letter empty_email(const server::mail_settings& settings, const std::string& server,
                          const std::string& subject, int64_t now_ms) {
   std::random_device chance;
   mail::letter out;
@@ -182,7 +182,7 @@ std::string server_name(uint32_t node) {
   return node == 0 ? name : fmt::format("{} (node {})", name, node);
 }
 
-mail::letter alert_email(const nodes::mail_settings& settings, const std::string& server,
+mail::letter alert_email(const server::mail_settings& settings, const std::string& server,
                          const alert_map& alerts, int64_t now_ms) {
   std::vector<const alert_map::value_type*> news;
   std::vector<std::string> open;
@@ -206,7 +206,7 @@ mail::letter alert_email(const nodes::mail_settings& settings, const std::string
   return out;
 }
 
-mail::letter test_email(const nodes::mail_settings& settings, const std::string& server,
+mail::letter test_email(const server::mail_settings& settings, const std::string& server,
                         int64_t now_ms) {
   auto out = empty_email(settings, server, "Test alert", now_ms);
   out.parts.push_back({"This is a test, so you need not do anything. Alerts about problems such as "

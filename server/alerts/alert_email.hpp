@@ -19,11 +19,11 @@ inline constexpr std::string_view start_problem = "start-delayed";
 std::string server_name(uint32_t node);
 
 /// One email with all news, and the other problems that are open.
-mail::letter alert_email(const nodes::mail_settings& settings, const std::string& server,
+mail::letter alert_email(const server::mail_settings& settings, const std::string& server,
                          const alert_map& alerts, int64_t now_ms);
 
 /// The email of `alerts test`.
-mail::letter test_email(const nodes::mail_settings& settings, const std::string& server,
+mail::letter test_email(const server::mail_settings& settings, const std::string& server,
                         int64_t now_ms);
 
 } // namespace touchline::operator_alerts

@@ -57,7 +57,7 @@ problem_texts texts_of(const std::vector<cluster::Trouble>& problems, uint32_t s
 
 class alert_mailer final : public nodes::server_observer {
 public:
-  alert_mailer(nodes::mail_settings settings, const std::filesystem::path& directory, uint32_t id)
+  alert_mailer(server::mail_settings settings, const std::filesystem::path& directory, uint32_t id)
     : settings_{std::move(settings)},
       id_{id},
       book_{*settings_.alerts},
@@ -228,7 +228,7 @@ private:
     return result;
   }
 
-  const nodes::mail_settings settings_;
+  const server::mail_settings settings_;
   const uint32_t id_;
   const int64_t started_ms_ = steady_ms();
   std::atomic<int64_t> deadline_ms_ = no_deadline;
@@ -258,7 +258,7 @@ private:
 
 std::shared_ptr<nodes::server_observer> start_alert_mailer(const nodes::configuration& config,
                                                            uint32_t id) {
-  const auto& settings = nodes::league_settings_of(config).mail;
+  const auto& settings = server::league_settings_of(config).mail;
   if (!settings || !settings->alerts)
     return nullptr;
   return std::make_shared<alert_mailer>(

@@ -7,26 +7,26 @@
 
 #include <iostream>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
 int send_test_alert(std::filesystem::path file) {
   if (file.empty())
-    file = fallback_configuration();
-  const auto config = read_configuration(file);
+    file = nodes::fallback_configuration();
+  const auto config = nodes::read_configuration(file);
   if (!config)
-    return fail(config.error());
+    return nodes::fail(config.error());
   const auto& settings = league_settings_of(*config).mail;
   if (!settings || !settings->alerts)
-    return fail("Alert emails are not set up. Set mail.alerts.to to your email address; see "
-                "operator/alerts.md in the manual.");
+    return nodes::fail("Alert emails are not set up. Set mail.alerts.to to your email address; see "
+                       "operator/alerts.md in the manual.");
   mail::smtp_connection connection{*settings, [] { return false; }};
   const auto result = connection.send(operator_alerts::test_email(
     *settings, operator_alerts::server_name(0), actors::system_clock().now_ms()));
   if (result.outcome != DELIVERED)
-    return fail(result.reason + (result.reason.ends_with('.') ? "" : ".")
-                + " Check the mail settings.");
+    return nodes::fail(result.reason + (result.reason.ends_with('.') ? "" : ".")
+                       + " Check the mail settings.");
   std::cout << "The mail server accepted a test email for " << settings->alerts->to
             << ". Check that it arrives.\n";
   return 0;
@@ -34,7 +34,7 @@ int send_test_alert(std::filesystem::path file) {
 
 } // namespace
 
-void add_alerts_command(CLI::App& app, arguments& args, chosen_command& chosen) {
+void add_alerts_command(CLI::App& app, nodes::arguments& args, nodes::chosen_command& chosen) {
   auto* alerts = app.add_subcommand("alerts", "Test the emails that report a server's problems");
   alerts->require_subcommand(1);
   auto* test = alerts->add_subcommand("test", "Send a test email to the address in mail.alerts.to");
@@ -46,4 +46,4 @@ void add_alerts_command(CLI::App& app, arguments& args, chosen_command& chosen) 
     [&args, &chosen] { chosen = [&args] { return send_test_alert(args.config_file); }; });
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

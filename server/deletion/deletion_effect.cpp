@@ -13,7 +13,7 @@
 
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -22,7 +22,7 @@ constexpr int64_t deletion_command_timeout_ms = 5'000;
 tl::expected<League, refusal> league_described(actors::client& client, const std::string& pyramid) {
   PyramidDescribe question;
   question.set_pyramid(pyramid);
-  return ask_entity<League>(client, std::move(question));
+  return nodes::ask_entity<League>(client, std::move(question));
 }
 
 /// The league's key, and those of the leagues that say they have joined it. None if it has joined
@@ -54,31 +54,31 @@ tl::expected<LeagueDeletion, refusal> end_grace_period(actors::client& client,
     spdlog::warn("cancelling the deletion of {}, because it has joined another league", pyramid);
     DeletionCancel cancel;
     cancel.set_pyramid(pyramid);
-    return ask_entity<LeagueDeletion>(client, std::move(cancel));
+    return nodes::ask_entity<LeagueDeletion>(client, std::move(cancel));
   }
   DeletionAdvance advance;
   advance.set_pyramid(pyramid);
   advance.set_completed(GRACE_PERIOD);
   advance.mutable_keys()->Add(keys->begin(), keys->end());
-  return ask_entity<LeagueDeletion>(client, std::move(advance));
+  return nodes::ask_entity<LeagueDeletion>(client, std::move(advance));
 }
 
-tl::expected<void, refusal> do_stage(const LeagueDeletion& request, league_access& access,
+tl::expected<void, refusal> do_stage(const LeagueDeletion& request, nodes::league_access& access,
                                      const std::function<bool()>& stop) {
   for (const auto& key : request.keys()) {
     const auto done = request.stage() == CLOSING_KEYS
-                        ? close_tenant(access, key)
-                        : erase_closed_tenant(access, key, stop).map([](size_t) {});
+                        ? nodes::close_tenant(access, key)
+                        : nodes::erase_closed_tenant(access, key, stop).map([](size_t) {});
     if (!done)
       return done;
   }
   // The nodes then remove the league from their logs and free pages too.
   if (request.stage() == ERASING_DATA)
-    return order_purge(access).map([](uint64_t) {});
+    return nodes::order_purge(access).map([](uint64_t) {});
   return {};
 }
 
-tl::expected<bool, refusal> is_used_or_suspended(const league_access& access,
+tl::expected<bool, refusal> is_used_or_suspended(const nodes::league_access& access,
                                                  actors::client& client,
                                                  const std::string& pyramid) {
   return is_league_suspended(client, pyramid).and_then([&](bool is_suspended) {
@@ -88,7 +88,8 @@ tl::expected<bool, refusal> is_used_or_suspended(const league_access& access,
 
 /// Takes an expired league as far as ERASING_DATA, or ends its deletion because it has been used.
 tl::expected<LeagueDeletion, refusal> advance_expiry(tl::expected<LeagueDeletion, refusal> request,
-                                                     league_access& access, actors::client& client,
+                                                     nodes::league_access& access,
+                                                     actors::client& client,
                                                      const std::string& pyramid) {
   while (request && request->only_if_unused() && request->stage() != ERASING_DATA) {
     const auto is_used = request->stage() == GRACE_PERIOD
@@ -104,7 +105,7 @@ tl::expected<LeagueDeletion, refusal> advance_expiry(tl::expected<LeagueDeletion
     advance.set_completed(request->stage());
     advance.add_keys(pyramid);
     advance.set_keep(*is_used);
-    request = ask_entity<LeagueDeletion>(client, std::move(advance));
+    request = nodes::ask_entity<LeagueDeletion>(client, std::move(advance));
   }
   return request;
 }
@@ -115,7 +116,7 @@ tl::expected<void, refusal> release_sign_ups(const LeagueDeletion& request,
   for (const auto& key : request.keys()) {
     SignUpRelease release;
     release.set_pyramid(key);
-    const auto done = ask_entity<google::protobuf::Empty>(client, std::move(release));
+    const auto done = nodes::ask_entity<google::protobuf::Empty>(client, std::move(release));
     if (!done && done.error().code != NOT_FOUND && done.error().code != UNSUPPORTED)
       return tl::unexpected{done.error()};
   }
@@ -124,7 +125,7 @@ tl::expected<void, refusal> release_sign_ups(const LeagueDeletion& request,
 
 } // namespace
 
-tl::expected<bool, refusal> run_deletion(const task_host& host, const std::string& pyramid,
+tl::expected<bool, refusal> run_deletion(const nodes::task_host& host, const std::string& pyramid,
                                          const std::function<bool()>& stop) {
   actors::client client{host.system,
                         host.runtime.routes(),
@@ -132,7 +133,7 @@ tl::expected<bool, refusal> run_deletion(const task_host& host, const std::strin
                         {.deadline_ms = deletion_command_timeout_ms}};
   DeletionGet question;
   question.set_pyramid(pyramid);
-  auto request = ask_entity<LeagueDeletion>(client, std::move(question));
+  auto request = nodes::ask_entity<LeagueDeletion>(client, std::move(question));
   if (!request)
     return tl::unexpected{std::move(request.error())};
   const auto now = host.runtime.time().read();
@@ -161,10 +162,10 @@ tl::expected<bool, refusal> run_deletion(const task_host& host, const std::strin
       return tl::unexpected{released.error()};
     advance.set_completed(request->stage());
     request = do_stage(*request, **access, stop).and_then([&] {
-      return ask_entity<LeagueDeletion>(client, advance);
+      return nodes::ask_entity<LeagueDeletion>(client, advance);
     });
   }
   return request.map([&advance](const auto&) { return advance.completed() == ERASING_DATA; });
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -7,10 +7,10 @@
 #include <functional>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Deletes a league if its grace period is over. Returns whether it completed the deletion.
-tl::expected<bool, refusal> run_deletion(const task_host& host, const std::string& pyramid,
+tl::expected<bool, refusal> run_deletion(const nodes::task_host& host, const std::string& pyramid,
                                          const std::function<bool()>& stop);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -8,16 +8,16 @@
 #include "nodes/access/tenant_deletion.hpp"
 #include "nodes/records/tenant_addresses.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
 constexpr int64_t unused_league_settle_ms = 10'000;
 
 /// Whether the league has an entity that its sign-up did not create.
-tl::expected<bool, refusal> has_own_entities(const league_access& access, actors::client& client,
-                                             const std::string& pyramid) {
-  const auto addresses = addresses_of_tenant(access.store(), pyramid);
+tl::expected<bool, refusal> has_own_entities(const nodes::league_access& access,
+                                             actors::client& client, const std::string& pyramid) {
+  const auto addresses = nodes::addresses_of_tenant(access.store(), pyramid);
   if (!addresses)
     return tl::unexpected{actors::to_refusal(addresses.error())};
   for (const auto& address : *addresses) {
@@ -30,7 +30,7 @@ tl::expected<bool, refusal> has_own_entities(const league_access& access, actors
     // A sign-in with a mistyped user name leaves an entity without an account.
     AccountGet question;
     question.set_account(address.substr(kind.size() + 1));
-    if (const auto account = ask_entity<AccountDetails>(client, question);
+    if (const auto account = nodes::ask_entity<AccountDetails>(client, question);
         account || account.error().code != NOT_FOUND)
       return account.map([](const auto&) { return true; });
   }
@@ -43,7 +43,7 @@ tl::expected<bool, refusal> abandon_team_manager(actors::client& client,
                                                  const std::string& pyramid) {
   LeagueAbandon abandon;
   abandon.set_pyramid(pyramid);
-  const auto done = ask_entity<google::protobuf::Empty>(client, abandon);
+  const auto done = nodes::ask_entity<google::protobuf::Empty>(client, abandon);
   if (done || done.error().code == NOT_FOUND)
     return true;
   if (done.error().code == CONFLICT)
@@ -53,8 +53,8 @@ tl::expected<bool, refusal> abandon_team_manager(actors::client& client,
 
 } // namespace
 
-tl::expected<bool, refusal> is_league_used(const league_access& access, actors::client& client,
-                                           const std::string& pyramid) {
+tl::expected<bool, refusal> is_league_used(const nodes::league_access& access,
+                                           actors::client& client, const std::string& pyramid) {
   const auto records = access.store().last_position("team-manager/" + pyramid);
   if (!records)
     return tl::unexpected{actors::to_refusal(records.error())};
@@ -68,12 +68,14 @@ tl::expected<bool, refusal> is_league_suspended(actors::client& client,
                                                 const std::string& pyramid) {
   HostingGet question;
   question.set_pyramid(pyramid);
-  return ask_entity<LeagueHosting>(client, std::move(question)).map(&LeagueHosting::has_suspension);
+  return nodes::ask_entity<LeagueHosting>(client, std::move(question))
+    .map(&LeagueHosting::has_suspension);
 }
 
-tl::expected<bool, refusal> close_unused_league(league_access& access, actors::client& client,
+tl::expected<bool, refusal> close_unused_league(nodes::league_access& access,
+                                                actors::client& client,
                                                 const std::string& pyramid) {
-  if (const auto closed = close_tenant(access, pyramid); !closed)
+  if (const auto closed = nodes::close_tenant(access, pyramid); !closed)
     return tl::unexpected{closed.error()};
   // A closed key gets no new entities, so the answer is final once those under way are stored.
   const bool is_settled = access.settle(unused_league_settle_ms);
@@ -87,8 +89,8 @@ tl::expected<bool, refusal> close_unused_league(league_access& access, actors::c
       is_unused = abandon_team_manager(client, pyramid);
   }
   if (is_unused && !*is_unused)
-    return reopen_tenant(access, pyramid).map([] { return false; });
+    return nodes::reopen_tenant(access, pyramid).map([] { return false; });
   return is_unused;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

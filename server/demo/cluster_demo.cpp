@@ -71,14 +71,14 @@ std::string draw_password() {
   return fmt::format("demo-{:08x}", randombytes_random());
 }
 
-tl::expected<nodes::pyramid_configuration, std::string> read_english_leagues(
+tl::expected<server::pyramid_configuration, std::string> read_english_leagues(
   const std::filesystem::path& folder) {
   const auto path = folder / "england.conf";
   std::ofstream{path} << english_leagues();
   auto file = nodes::settings_file::read_without_environment(path);
   if (!file)
     return tl::unexpected{nodes::located(path, file.error())};
-  auto leagues = nodes::read_pyramid(*file);
+  auto leagues = server::read_pyramid(*file);
   if (const auto wrong = file->first_problem())
     return tl::unexpected{*wrong};
   return leagues;
@@ -99,7 +99,7 @@ tl::expected<void, refusal> create_operator(nodes::league_access& access,
   const auto signer = access.signer(client);
   if (!signer)
     return tl::unexpected{signer.error()};
-  return nodes::parse_reply<AccountDetails>(*reply)
+  return server::parse_reply<AccountDetails>(*reply)
     .and_then([&](const AccountDetails& details) { return (*signer)->invitation(details); })
     .and_then([&](const std::string& code) {
       return nodes::authentication{client, **signer}.activate(code, password);
@@ -108,9 +108,9 @@ tl::expected<void, refusal> create_operator(nodes::league_access& access,
 }
 
 /// Prints each division's champions and whether its table is the expected one.
-bool compare_tables(const nodes::season_report& played, const nodes::season_report& expected) {
-  const auto text_of = [&played](const nodes::league_report& division) {
-    return nodes::format_seasons({{played.season, {division}}}, nodes::output_format::json);
+bool compare_tables(const server::season_report& played, const server::season_report& expected) {
+  const auto text_of = [&played](const server::league_report& division) {
+    return server::format_seasons({{played.season, {division}}}, nodes::output_format::json);
   };
   bool are_equal = true;
   for (size_t i = 0; i < expected.leagues.size(); ++i) {
@@ -130,7 +130,7 @@ bool compare_tables(const nodes::season_report& played, const nodes::season_repo
 /// One run of the demo on a cluster that has been started.
 class cluster_demo {
 public:
-  cluster_demo(const demo_cluster& cluster, const nodes::pyramid_configuration& leagues,
+  cluster_demo(const demo_cluster& cluster, const server::pyramid_configuration& leagues,
                const nodes::end_signals& signals)
     : cluster_{cluster},
       leagues_{leagues},
@@ -151,7 +151,7 @@ public:
   }
 
 private:
-  using season_result = tl::expected<nodes::season_report, refusal>;
+  using season_result = tl::expected<server::season_report, refusal>;
 
   bool must_stop(int wait_ms = 0) const { return signals_.wait(wait_ms) || cluster_.has_ended(); }
 
@@ -183,12 +183,12 @@ private:
   }
 
   season_result play_on_cluster(double pace) {
-    auto model = nodes::pyramid_model::make(leagues_, season_.seed);
+    auto model = server::pyramid_model::make(leagues_, season_.seed);
     if (!model)
       return tl::unexpected{refusal{INVALID_ARGUMENT, model.error()}};
-    nodes::progress display{stderr};
-    nodes::pyramid_player player{*access_,     leagues_, std::move(*model),
-                                 season_.seed, pace,     display};
+    server::progress display{stderr};
+    server::pyramid_player player{*access_,     leagues_, std::move(*model),
+                                  season_.seed, pace,     display};
     return player.open().and_then([&] {
       visitors_.emplace(*access_, leagues_.pyramid);
       print_instructions();
@@ -201,10 +201,10 @@ private:
     nodes::configuration config;
     config.data_directory = cluster_.config_file().parent_path() / "undisturbed";
     config.writes_in_bulk = true;
-    nodes::progress silent{nullptr};
+    server::progress silent{nullptr};
     return nodes::embedded_access::start(config)
       .and_then([&](const auto& node) { return play_pyramid(*node, leagues_, season_, 0, silent); })
-      .map([](const nodes::played_pyramid& played) { return played.seasons.front(); });
+      .map([](const server::played_pyramid& played) { return played.seasons.front(); });
   }
 
   void print_instructions() const {
@@ -239,7 +239,7 @@ private:
 
   int fail_to_play(const refusal& why) const {
     if (signals_.wait(0)) {
-      nodes::progress{stderr}.note("The season was stopped, so the tables were not compared.");
+      server::progress{stderr}.note("The season was stopped, so the tables were not compared.");
       return exit_interrupted;
     }
     return nodes::fail("The season could not be finished. "
@@ -247,9 +247,9 @@ private:
   }
 
   const demo_cluster& cluster_;
-  const nodes::pyramid_configuration& leagues_;
+  const server::pyramid_configuration& leagues_;
   const nodes::end_signals& signals_;
-  const nodes::simulation season_{};
+  const server::simulation season_{};
   const std::string password_ = draw_password();
   const std::chrono::steady_clock::time_point start_deadline_
     = std::chrono::steady_clock::now() + start_timeout;

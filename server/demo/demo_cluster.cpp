@@ -140,7 +140,7 @@ void demo_cluster::run_launcher(pid_t parent) const noexcept {
   options.drain_ms = 0;
   options.out = ::open(log_file().c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, S_IRUSR | S_IWUSR);
   options.on_event = [](const nodes::launched_node& node, nodes::launch_event event) {
-    nodes::progress{stderr}.note(node.name + ' ' + event_text(event));
+    server::progress{stderr}.note(node.name + ' ' + event_text(event));
   };
   if (::getppid() == parent)
     nodes::launch(options);

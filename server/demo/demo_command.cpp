@@ -17,7 +17,7 @@
 #include <filesystem>
 #include <iostream>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -32,33 +32,33 @@ void print_demo_address(const std::string& address) {
 }
 
 int serve_demo(const std::filesystem::path& directory, front::front_configuration page) {
-  const end_signals signals;
+  const nodes::end_signals signals;
   std::signal(SIGPIPE, SIG_IGN);
   spdlog::set_level(spdlog::level::warn);
-  configuration config;
+  nodes::configuration config;
   config.data_directory = directory;
-  const auto league = embedded_access::start(config, true);
+  const auto league = nodes::embedded_access::start(config, true);
   if (!league)
-    return fail(league.error().text);
+    return nodes::fail(league.error().text);
   const auto key = (*league)->key();
   if (!key)
-    return fail(key.error().text);
+    return nodes::fail(key.error().text);
   const auto today = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
   if (const auto created = demo::create_league(**league, *key, today); !created)
-    return fail("The demo league could not be created. " + created.error().text);
+    return nodes::fail("The demo league could not be created. " + created.error().text);
   auto& node = (*league)->node().host();
   const auto served = front::front::start(
     **league, *key, page,
     {.jobs = &node.jobs(), .time = &node.runtime().time(), .link = &node.gateway()});
   if (!served)
-    return fail(served.error().text + " Choose another address with --listen HOST:PORT.");
-  const node_tasks tasks{node, config, 0, std::nullopt};
+    return nodes::fail(served.error().text + " Choose another address with --listen HOST:PORT.");
+  const nodes::node_tasks tasks{node, config, 0, std::nullopt};
   page.server.listen.port = (*served)->port();
-  print_demo_address(to_string(page.server.listen));
+  print_demo_address(nodes::to_string(page.server.listen));
   constexpr int step_ms = 200;
   while (!signals.wait(step_ms))
     if (const auto why = (*league)->failure())
-      return fail(why->text);
+      return nodes::fail(why->text);
   (*served)->drain();
   return 0;
 }
@@ -66,17 +66,17 @@ int serve_demo(const std::filesystem::path& directory, front::front_configuratio
 int run_demo(const std::string& listen) {
   front::front_configuration page;
   page.public_reads = true;
-  const auto address = parse_host_port(listen);
+  const auto address = nodes::parse_host_port(listen);
   if (!address)
-    return fail(address.error());
+    return nodes::fail(address.error());
   page.server.listen = *address;
   if (front::check_exposure(page))
-    return fail(
+    return nodes::fail(
       "The demo's password is public, so the demo listens only on this machine. Use an address "
       "such as 127.0.0.1:8080.");
-  const temporary_folder directory{"touchline-demo"};
+  const nodes::temporary_folder directory{"touchline-demo"};
   if (directory.path().empty())
-    return fail(demo::no_temporary_folder);
+    return nodes::fail(demo::no_temporary_folder);
   return serve_demo(directory.path(), page);
 }
 
@@ -88,7 +88,7 @@ struct demo_arguments {
 
 } // namespace
 
-void add_demo_command(CLI::App& app, chosen_command& chosen) {
+void add_demo_command(CLI::App& app, nodes::chosen_command& chosen) {
   const auto args = std::make_shared<demo_arguments>();
   auto* command
     = app.add_subcommand("demo", "Start a sample league or a sample cluster to explore");
@@ -116,4 +116,4 @@ void add_demo_command(CLI::App& app, chosen_command& chosen) {
   });
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

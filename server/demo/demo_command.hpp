@@ -3,8 +3,8 @@
 
 #include "nodes/command_line/command_line.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
-void add_demo_command(CLI::App& app, chosen_command& chosen);
+void add_demo_command(CLI::App& app, nodes::chosen_command& chosen);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

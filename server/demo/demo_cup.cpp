@@ -56,7 +56,7 @@ bool needs_a_ground_twice(const Cup& drawn) {
 }
 
 /// Takes the first seed whose draw gives no ground two matches, so that the demo has no clashes.
-void draw_cup_round(nodes::season_client& client, const CupCreate& cup, uint32_t stage) {
+void draw_cup_round(server::season_client& client, const CupCreate& cup, uint32_t stage) {
   constexpr uint64_t most_seeds = 100;
   CupDraw draw;
   draw.set_league(cup.league());
@@ -75,7 +75,7 @@ void draw_cup_round(nodes::season_client& client, const CupCreate& cup, uint32_t
   client.send(scope, draw);
 }
 
-void play_round(nodes::season_client& client, const FixtureList& list) {
+void play_round(server::season_client& client, const FixtureList& list) {
   constexpr uint32_t penalties = 4;
   for (const auto& match : list.fixtures()) {
     if (match.has_score())
@@ -91,7 +91,7 @@ void play_round(nodes::season_client& client, const FixtureList& list) {
 
 } // namespace
 
-void play_cup(nodes::season_client& client, CupCreate cup, std::chrono::sys_days sunday) {
+void play_cup(server::season_client& client, CupCreate cup, std::chrono::sys_days sunday) {
   cup.set_league_name("Millbrook Trophy");
   enter_teams(cup);
   add_rounds(*cup.mutable_format(), sunday);

@@ -10,6 +10,6 @@ namespace touchline::demo {
 
 /// Creates a cup for all teams and one guest, plays its first two rounds and draws the third.
 /// `cup` has the key, the season and the season's rules. `sunday` is the latest Sunday.
-void play_cup(nodes::season_client& client, CupCreate cup, std::chrono::sys_days sunday);
+void play_cup(server::season_client& client, CupCreate cup, std::chrono::sys_days sunday);
 
 } // namespace touchline::demo

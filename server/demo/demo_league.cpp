@@ -156,8 +156,8 @@ private:
       entered.set_name(std::string{x.name});
     }
     auto draft
-      = nodes::read_league_season(access_, league_key, season_)
-          .and_then([&](const LeagueSeason& x) { return nodes::draft_schedule(x, asked); });
+      = server::read_league_season(access_, league_key, season_)
+          .and_then([&](const LeagueSeason& x) { return server::draft_schedule(x, asked); });
     if (!draft) {
       client_.fail(draft.error());
       return;
@@ -220,7 +220,7 @@ private:
   }
 
   nodes::league_access& access_;
-  nodes::season_client client_;
+  server::season_client client_;
   std::chrono::sys_days today_;
   /// The latest Sunday, which may be today.
   std::chrono::sys_days sunday_;

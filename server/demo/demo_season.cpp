@@ -67,7 +67,7 @@ bool is_own(const Fixture& match) {
 }
 
 /// The two teams report different scores.
-void dispute(nodes::season_client& client, const FixtureList& list, const Fixture& match) {
+void dispute(server::season_client& client, const FixtureList& list, const Fixture& match) {
   for (const auto& reporter : {match.home(), match.away()}) {
     auto report = about<ResultReport>(list, match);
     report.set_team(reporter);
@@ -77,14 +77,14 @@ void dispute(nodes::season_client& client, const FixtureList& list, const Fixtur
   }
 }
 
-void appoint(nodes::season_client& client, const FixtureList& list, const Fixture& match) {
+void appoint(server::season_client& client, const FixtureList& list, const Fixture& match) {
   auto appointment = about<RefereeAppoint>(list, match);
   appointment.set_account(referee.account);
   appointment.set_name(referee.name);
   client.send(scope, appointment);
 }
 
-void appoint_and_accept(nodes::season_client& client, const FixtureList& list,
+void appoint_and_accept(server::season_client& client, const FixtureList& list,
                         const Fixture& match) {
   appoint(client, list, match);
   client.wait();
@@ -94,14 +94,14 @@ void appoint_and_accept(nodes::season_client& client, const FixtureList& list,
   client.send(scope, reply);
 }
 
-void postpone(nodes::season_client& client, const FixtureList& list, const Fixture& match) {
+void postpone(server::season_client& client, const FixtureList& list, const Fixture& match) {
   auto change = about<FixtureUpdate>(list, match);
   change.set_postponed(true);
   change.set_reason("Waterlogged pitch");
   client.send(scope, change);
 }
 
-void request_postponement(nodes::season_client& client, const FixtureList& list,
+void request_postponement(server::season_client& client, const FixtureList& list,
                           const Fixture& match) {
   auto request = about<FixtureRequestCreate>(list, match);
   request.set_team(match.away());
@@ -110,7 +110,7 @@ void request_postponement(nodes::season_client& client, const FixtureList& list,
   client.send(scope, request);
 }
 
-void deduct_points(nodes::season_client& client, const FixtureList& list, const Fixture& match) {
+void deduct_points(server::season_client& client, const FixtureList& list, const Fixture& match) {
   auto deduction = about<TableAdjust>(list);
   deduction.set_team(match.away());
   deduction.set_points(-3);
@@ -120,8 +120,8 @@ void deduct_points(nodes::season_client& client, const FixtureList& list, const 
 }
 
 /// Takes the matches that stay without a result out of `played`, whose newest come last.
-void leave_work(nodes::season_client& client, const FixtureList& list, std::vector<Fixture>& played,
-                const std::vector<Fixture>& coming) {
+void leave_work(server::season_client& client, const FixtureList& list,
+                std::vector<Fixture>& played, const std::vector<Fixture>& coming) {
   const auto take_newest = [&played](bool own) {
     const auto at = std::ranges::find(played | std::views::reverse, own, is_own).base() - 1;
     auto match = *at;
@@ -155,7 +155,7 @@ ResultCreate result_of(const FixtureList& list, const Fixture& match) {
   return out;
 }
 
-void play_until(nodes::season_client& client, const FixtureList& list, const std::string& today) {
+void play_until(server::season_client& client, const FixtureList& list, const std::string& today) {
   std::vector<Fixture> by_date{list.fixtures().begin(), list.fixtures().end()};
   std::ranges::stable_sort(by_date, {}, [](const Fixture& x) { return x.date(); });
   std::vector<Fixture> played;

@@ -19,6 +19,6 @@ ResultCreate result_of(const FixtureList& list, const Fixture& match);
 
 /// Sends the results of a division up to the date `today`. In the top division it also leaves some
 /// work: missing results, a dispute, a postponed match, a request and referee appointments.
-void play_until(nodes::season_client& client, const FixtureList& list, const std::string& today);
+void play_until(server::season_client& client, const FixtureList& list, const std::string& today);
 
 } // namespace touchline::demo

@@ -4,8 +4,8 @@
 #include "league/files/formats/currency.hpp"
 #include "nodes/access/ask_entity.hpp"
 #include "nodes/security/sealed_text.hpp"
-#include "server/shared/formats/email_language.hpp"
 #include "server/shared/email/league_sender.hpp"
+#include "server/shared/formats/email_language.hpp"
 #include "touchline/effect.hpp"
 
 #include <vector>

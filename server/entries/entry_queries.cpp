@@ -5,8 +5,8 @@
 #include "messages/league/privacy/account_rights.hpp"
 #include "messages/league/privacy/disclosure.hpp"
 #include "nodes/application/built_in_views.hpp"
-#include "server/entries/erased_applications.hpp"
 #include "server/entries/entry_routes.hpp"
+#include "server/entries/erased_applications.hpp"
 #include "server/shared/gateway/league_query.hpp"
 #include "server/shared/structure/entry_views.hpp"
 
@@ -14,16 +14,14 @@
 #include <map>
 #include <set>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
 query_result<EntryList> list_applications(const EntryList& asked, const league_query& query) {
   auto& views = query.current.views();
-  const auto forms
-    = nodes::read_forms_without_erased(views, asked.pyramid(), query.current.now_ms());
-  const auto entries
-    = nodes::read_entry_rows(views, nodes::application_view, {asked.pyramid(), "confirmed"});
+  const auto forms = read_forms_without_erased(views, asked.pyramid(), query.current.now_ms());
+  const auto entries = read_entry_rows(views, application_view, {asked.pyramid(), "confirmed"});
   if (!forms || !entries)
     return tl::unexpected{forms ? entries.error() : forms.error()};
   EntryOverview reply;
@@ -64,8 +62,7 @@ tl::expected<std::set<std::string>, refusal> teams_approved_for_next_season(
   for (const auto& form : forms) {
     if (form.terms().kind() != EntryTerms::NEXT_SEASON || form.terms().season() != season)
       continue;
-    const auto places
-      = nodes::read_entry_rows(views, nodes::entered_team_view, {pyramid, form.form()});
+    const auto places = read_entry_rows(views, entered_team_view, {pyramid, form.form()});
     if (!places)
       return tl::unexpected{places.error()};
     for (const auto& x : *places)
@@ -77,7 +74,7 @@ tl::expected<std::set<std::string>, refusal> teams_approved_for_next_season(
 query_result<RenewalList> list_renewals(const RenewalList& asked, const league_query& query) {
   auto& views = query.current.views();
   const auto& pyramid = asked.pyramid();
-  const auto forms = nodes::read_entry_forms(views, pyramid, query.current.now_ms());
+  const auto forms = read_entry_forms(views, pyramid, query.current.now_ms());
   if (!forms)
     return tl::unexpected{forms.error()};
   Renewals reply;
@@ -89,8 +86,7 @@ query_result<RenewalList> list_renewals(const RenewalList& asked, const league_q
   TeamDirectoryGet question;
   question.set_pyramid(pyramid);
   const auto directory = query.current.ask(question);
-  const auto answers
-    = nodes::read_entry_rows(views, nodes::renewal_view, {pyramid, reply.form().form()});
+  const auto answers = read_entry_rows(views, renewal_view, {pyramid, reply.form().form()});
   if (!directory || !answers)
     return tl::unexpected{directory ? answers.error() : directory.error()};
   const auto newcomers
@@ -119,4 +115,4 @@ void add_entry_queries(application& app) {
   add_league_query<RenewalList>(app, list_renewals);
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -19,29 +19,29 @@
 #include "nodes/security/sealed_text.hpp"
 #include "server/entries/entry_email.hpp"
 #include "server/entries/erased_applications.hpp"
+#include "server/quotas/quota_demand.hpp"
 #include "server/shared/formats/email_language.hpp"
 #include "server/shared/gateway/link_request_limits.hpp"
-#include "server/quotas/quota_demand.hpp"
 #include "server/shared/structure/entry_views.hpp"
 
 #include <algorithm>
 #include <array>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
 constexpr std::array application_fields{
-  credential_field{"team_name", "string", true, "The team's name"},
-  credential_field{"club_name", "string", false, "The club's name. By default, the team's"},
-  credential_field{"stadium", "string", false, "The name of the home ground"},
-  credential_field{"name", "string", true, "The applicant's name"},
-  credential_field{"mail", "string", true, "The email address to confirm"},
-  credential_field{"contact", "string", false, "The applicant's phone number"},
-  credential_field{"text", "string", false, "A message to the league"},
-  credential_field{"language", "string", false, "The language of emails, such as de"}};
+  front::credential_field{"team_name", "string", true, "The team's name"},
+  front::credential_field{"club_name", "string", false, "The club's name. By default, the team's"},
+  front::credential_field{"stadium", "string", false, "The name of the home ground"},
+  front::credential_field{"name", "string", true, "The applicant's name"},
+  front::credential_field{"mail", "string", true, "The email address to confirm"},
+  front::credential_field{"contact", "string", false, "The applicant's phone number"},
+  front::credential_field{"text", "string", false, "A message to the league"},
+  front::credential_field{"language", "string", false, "The language of emails, such as de"}};
 constexpr std::array entry_link_fields{
-  credential_field{"code", "string", true, "The last part of the link in the email"}};
+  front::credential_field{"code", "string", true, "The last part of the link in the email"}};
 
 enum class entry_link_use : uint8_t { read, confirm, withdraw };
 
@@ -63,8 +63,9 @@ refusal too_many_applications() {
                                           "Try again tomorrow, or contact the league.")};
 }
 
-tl::expected<EntryApplication, problem> read_application(const http_request& request) {
-  const auto body = read_credentials(application_fields, request);
+tl::expected<EntryApplication, front::problem> read_application(
+  const front::http_request& request) {
+  const auto body = front::read_credentials(application_fields, request);
   if (!body)
     return tl::unexpected{body.error()};
   const auto text = [&body](const char* field) { return body->value(field, ""); };
@@ -85,7 +86,7 @@ tl::expected<EntryApplication, problem> read_application(const http_request& req
     {"text", actors::check_entry_text(text("text"))}};
   for (const auto& check : checks)
     if (const auto& why = check.second)
-      return tl::unexpected{wrong(INVALID_ARGUMENT, *why, check.first)};
+      return tl::unexpected{front::wrong(INVALID_ARGUMENT, *why, check.first)};
   EntryApplication entry;
   entry.set_team_name(text("team_name"));
   entry.set_club_name(text(text("club_name").empty() ? "team_name" : "club_name"));
@@ -109,30 +110,30 @@ public:
       limits_{services.base,
               {max_entries_per_ip_address, max_entries_per_recipient, max_entries_per_league}} {}
 
-  http_response list_forms(const exchange& x) {
+  front::http_response list_forms(const front::exchange& x) {
     const auto forms = forms_of(x.path.field("pyramid"));
     if (!forms)
-      return response_of(problem_of(forms.error()));
+      return front::response_of(front::problem_of(forms.error()));
     EntryForms reply;
     reply.set_sends_email(base_.config.sends_mail);
     for (const auto& form : *forms)
-      if (nodes::is_public_form(form))
+      if (is_public_form(form))
         *reply.add_forms() = form;
-    return json_response(nlohmann::json::parse(answer_json(reply)));
+    return front::json_response(nlohmann::json::parse(front::answer_json(reply)));
   }
 
-  http_response apply(const exchange& x) {
+  front::http_response apply(const front::exchange& x) {
     const auto entry = read_application(x.request);
     if (!entry)
-      return response_of(entry.error());
+      return front::response_of(entry.error());
     const auto pyramid = x.path.field("pyramid");
     const auto form = open_form(pyramid, x.path.field("form"));
     if (!form)
-      return response_of(problem_of(form.error()));
+      return front::response_of(front::problem_of(form.error()));
     if (auto why = limits_.take(x, entry->applicant().mail(), pyramid))
-      return response_of(*why);
+      return front::response_of(*why);
     if (auto why = check_league_has_room(pyramid))
-      return response_of(problem_of(*why));
+      return front::response_of(front::problem_of(*why));
     constexpr size_t id_bytes = 16;
     EntryApply start;
     start.set_pyramid(pyramid);
@@ -141,27 +142,27 @@ public:
     details.set_form(form->form());
     details.set_title(form->terms().title());
     const auto started = ask(start);
-    return started ? json_response({{"mail", entry->applicant().mail()}})
-                   : response_of(problem_of(started.error()));
+    return started ? front::json_response({{"mail", entry->applicant().mail()}})
+                   : front::response_of(front::problem_of(started.error()));
   }
 
-  http_response follow_link(entry_link_use use, const exchange& x) {
-    const auto body = read_credentials(entry_link_fields, x.request);
+  front::http_response follow_link(entry_link_use use, const front::exchange& x) {
+    const auto body = front::read_credentials(entry_link_fields, x.request);
     if (!body)
-      return response_of(body.error());
+      return front::response_of(body.error());
     auto entry = linked_application(body->value("code", ""));
     // Requests that would change nothing are not sent, so that they cannot fill the journal.
     if (entry && use == entry_link_use::confirm
         && entry->stage() == EntryApplication::UNCONFIRMED) {
       if (auto why = check_confirmation(*entry))
-        return response_of(problem_of(*why));
-      nodes::end_erased_applications(*client(), *base_.views.reader(), entry->pyramid());
+        return front::response_of(front::problem_of(*why));
+      end_erased_applications(*client(), *base_.views.reader(), entry->pyramid());
       entry = respond(*entry, false);
     } else if (entry && use == entry_link_use::withdraw && actors::is_undecided(*entry)) {
       entry = respond(*entry, true);
     }
-    return entry ? json_response(nlohmann::json::parse(answer_json(*entry)))
-                 : response_of(problem_of(entry.error()));
+    return entry ? front::json_response(nlohmann::json::parse(front::answer_json(*entry)))
+                 : front::response_of(front::problem_of(entry.error()));
   }
 
 private:
@@ -183,7 +184,7 @@ private:
       return refuse(terms.error().code, terms.error().detail);
     if ((*terms)->has_suspension())
       return std::vector<EntryForm>{};
-    return nodes::read_forms_without_erased(*base_.views.reader(), pyramid, base_.time.now_ms());
+    return read_forms_without_erased(*base_.views.reader(), pyramid, base_.time.now_ms());
   }
 
   tl::expected<EntryForm, refusal> open_form(const std::string& pyramid,
@@ -213,7 +214,7 @@ private:
     const auto emails
       = actors::effective_quotas(**terms, services_.hosting.configured()).emails_per_day();
     const auto count
-      = base_.views.reader()->count(nodes::application_view, {.prefix = {pyramid, "unconfirmed"}});
+      = base_.views.reader()->count(application_view, {.prefix = {pyramid, "unconfirmed"}});
     if (!count)
       return count.error();
     if (*count >= max_unconfirmed_entries || (emails > 0 && *count >= emails)
@@ -241,8 +242,8 @@ private:
   std::optional<refusal> check_confirmation(const EntryApplication& entry) {
     if (auto why = services_.writes.check_not_suspended({}, entry.pyramid()))
       return why;
-    const auto others = nodes::read_entry_rows(*base_.views.reader(), nodes::application_view,
-                                               {entry.pyramid(), "confirmed"});
+    const auto others
+      = read_entry_rows(*base_.views.reader(), application_view, {entry.pyramid(), "confirmed"});
     if (!others)
       return others.error();
     if (others->size() >= max_confirmed_entries)
@@ -278,13 +279,13 @@ private:
   }
 
   league_services& services_;
-  gateway& base_;
+  front::gateway& base_;
   link_request_limits limits_;
 };
 
 /// The league of a command that is one of `Commands`, or else an empty string.
 template <class... Commands>
-std::string league_of_command(const exchange& x) {
+std::string league_of_command(const front::exchange& x) {
   std::string out;
   const auto number = x.where.found->info->number;
   ((out += number == number_of<Commands> ? static_cast<const Commands&>(*x.message).pyramid() : ""),
@@ -295,22 +296,22 @@ std::string league_of_command(const exchange& x) {
 } // namespace
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
-void free_erased_places(league_services& services, const shared_exchange& x,
+void free_erased_places(league_services& services, const front::shared_exchange& x,
                         std::function<void()> then) {
   const auto pyramid
     = league_of_command<EntryFormSave, EntryFormRemove, EntryApprove, EntryReject>(*x);
   if (pyramid.empty())
     return then();
   const auto job = [&base = services.base, x, pyramid, then = std::move(then)] {
-    nodes::end_erased_applications(*base.client_for(x->sender()), *base.views.reader(), pyramid);
+    end_erased_applications(*base.client_for(x->sender()), *base.views.reader(), pyramid);
     then();
   };
   if (!services.league_reads.post(job, x->request.share))
-    x->refuse(wrong(OVERLOADED, server_busy()));
+    x->refuse(front::wrong(OVERLOADED, front::server_busy()));
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
-std::optional<refusal> check_entry_command(const exchange& x) {
+std::optional<refusal> check_entry_command(const front::exchange& x) {
   const auto number = x.where.found->info->number;
   if (number == number_of<EntryFormSave> && !x.config.sends_mail) {
     const auto& save = static_cast<const EntryFormSave&>(*x.message);
@@ -324,37 +325,39 @@ std::optional<refusal> check_entry_command(const exchange& x) {
   return std::nullopt;
 }
 
-void add_entry_routes(route_list& routes, league_services& services) {
+void add_entry_routes(front::route_list& routes, league_services& services) {
   const auto handler = std::make_shared<entry_handler>(services);
   auto& pool = services.base.queries.queue_of(query_pool{}.name);
-  constexpr route_parameter pyramid{"pyramid", "path", "The league's key, such as en"};
+  constexpr front::route_parameter pyramid{"pyramid", "path", "The league's key, such as en"};
   routes.add(
     {"GET", "/v1/pyramids/{pyramid}/open-entry-forms", "entry.forms", permission::anyone,
-     on_queue(pool, std::bind_front(&entry_handler::list_forms, handler)),
-     route_description{.summary = "List a league's open entry forms, even if it is private",
-                       .parameters = {pyramid},
-                       .response = {"EntryForms"},
-                       .messages = {EntryForms::descriptor()}}});
-  const named_schema sent{
+     front::on_queue(pool, std::bind_front(&entry_handler::list_forms, handler)),
+     front::route_description{.summary = "List a league's open entry forms, even if it is private",
+                              .parameters = {pyramid},
+                              .response = {"EntryForms"},
+                              .messages = {EntryForms::descriptor()}}});
+  const front::named_schema sent{
     "SentApplication",
-    json_schema::object_of({{"mail", json_schema::text("The address that the link is for.")}})};
-  routes.add(
-    {"POST", "/v1/pyramids/{pyramid}/entry-forms/{form}/applications", "entry.send",
-     permission::anyone, on_queue(pool, std::bind_front(&entry_handler::apply, handler)),
-     route_description{.summary = "Apply to enter a team, and get a confirmation link by email",
-                       .parameters = {pyramid, {"form", "path", "The form's number", "integer"}},
-                       .request = {"ApplicationRequest", credentials_schema(application_fields)},
-                       .response = sent}});
-  const auto add_link_route
-    = [&](const char* path, const char* name, entry_link_use use, const char* summary) {
-        routes.add(
-          {"POST", path, name, permission::anyone,
-           on_queue(pool, std::bind_front(&entry_handler::follow_link, handler, use)),
-           route_description{.summary = summary,
-                             .request = {"ApplicationLink", credentials_schema(entry_link_fields)},
-                             .response = {"EntryApplication"},
-                             .messages = {EntryApplication::descriptor()}}});
-      };
+    front::json_schema::object_of(
+      {{"mail", front::json_schema::text("The address that the link is for.")}})};
+  routes.add({"POST", "/v1/pyramids/{pyramid}/entry-forms/{form}/applications", "entry.send",
+              permission::anyone,
+              front::on_queue(pool, std::bind_front(&entry_handler::apply, handler)),
+              front::route_description{
+                .summary = "Apply to enter a team, and get a confirmation link by email",
+                .parameters = {pyramid, {"form", "path", "The form's number", "integer"}},
+                .request = {"ApplicationRequest", front::credentials_schema(application_fields)},
+                .response = sent}});
+  const auto add_link_route = [&](const char* path, const char* name, entry_link_use use,
+                                  const char* summary) {
+    routes.add({"POST", path, name, permission::anyone,
+                front::on_queue(pool, std::bind_front(&entry_handler::follow_link, handler, use)),
+                front::route_description{
+                  .summary = summary,
+                  .request = {"ApplicationLink", front::credentials_schema(entry_link_fields)},
+                  .response = {"EntryApplication"},
+                  .messages = {EntryApplication::descriptor()}}});
+  };
   add_link_route("/v1/entry/check", "entry.check", entry_link_use::read,
                  "Get the application that a link is for");
   add_link_route("/v1/entry/confirmation", "entry.confirm", entry_link_use::confirm,
@@ -363,4 +366,4 @@ void add_entry_routes(route_list& routes, league_services& services) {
                  "Withdraw an application, unless it has been decided");
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

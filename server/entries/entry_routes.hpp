@@ -6,7 +6,7 @@
 #include <functional>
 #include <optional>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// Applications that one gateway accepts in an hour. A club may enter many teams at once.
 inline constexpr uint32_t max_entries_per_ip_address = 20;
@@ -21,17 +21,17 @@ inline constexpr uint32_t max_confirmed_entries = 2'000;
 inline constexpr int max_entries_per_mailbox = 5;
 
 /// The routes for applicants. `services` must outlive them.
-void add_entry_routes(route_list& routes, league_services& services);
+void add_entry_routes(front::route_list& routes, league_services& services);
 
 /// The lists for administrators and clubs.
 void add_entry_queries(application& app);
 
 /// Refuses a new public form on a server without email, and a reason that cannot be emailed.
-std::optional<refusal> check_entry_command(const exchange& x);
+std::optional<refusal> check_entry_command(const front::exchange& x);
 
 /// Calls `then`. Before a command about a form or an application, it frees the places of erased
 /// applications in the sender's name. `services` must outlive the call of `then`.
-void free_erased_places(league_services& services, const shared_exchange& x,
+void free_erased_places(league_services& services, const front::shared_exchange& x,
                         std::function<void()> then);
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -20,7 +20,7 @@ bool is_erased_or_deleted(actors::client& client, const std::string& pyramid,
   EntryGet question;
   question.set_pyramid(pyramid);
   question.set_application(application);
-  const auto entry = ask_entity<EntryApplication>(client, std::move(question));
+  const auto entry = nodes::ask_entity<EntryApplication>(client, std::move(question));
   return entry ? actors::is_erased(*entry) : entry.error().code == NOT_FOUND;
 }
 
@@ -45,7 +45,7 @@ std::vector<EntryPlace> places_without_applicant(view_reader& views, const std::
 void end_erased_applications(actors::client& client, view_reader& views,
                              const std::string& pyramid) {
   const auto send = [&client](auto message) {
-    return ask_entity<google::protobuf::Empty>(client, std::move(message)).has_value();
+    return nodes::ask_entity<google::protobuf::Empty>(client, std::move(message)).has_value();
   };
   for (const auto& place : places_without_applicant(views, pyramid)) {
     EntrySettle release;
@@ -87,4 +87,4 @@ tl::expected<std::vector<EntryForm>, refusal> read_forms_without_erased(view_rea
   return forms;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

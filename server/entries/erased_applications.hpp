@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Frees the places of a league's erased or deleted applications, and deletes the erased ones.
 /// It can cause emails, so only commands call it. Whatever fails is left to the next call. Blocks.
@@ -21,4 +21,4 @@ tl::expected<std::vector<EntryForm>, refusal> read_forms_without_erased(view_rea
                                                                         const std::string& pyramid,
                                                                         int64_t now_ms);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <charconv>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -46,4 +46,4 @@ bool prefers_csv(std::string_view accept) {
   return csv_quality > json_quality;
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -14,7 +14,7 @@
 #include <algorithm>
 #include <map>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -90,14 +90,13 @@ bool is_entered(const FixtureList& list, const std::string& team) {
 
 /// The team's cups, and its division if `own` is a cup. A calendar that lacked one of them would
 /// delete its matches from subscribers' calendars, so any failure fails the whole read.
-tl::expected<std::vector<calendar_part>, problem> other_competitions(gateway& runtime,
-                                                                     const FixtureList& own,
-                                                                     const std::string& team) {
+tl::expected<std::vector<calendar_part>, front::problem> other_competitions(
+  front::gateway& runtime, const FixtureList& own, const std::string& team) {
   const auto stored
-    = nodes::read_stored_league(*runtime.views.reader(), std::string{pyramid_of(own.league())});
+    = read_stored_league(*runtime.views.reader(), std::string{pyramid_of(own.league())});
   if (!stored)
-    return tl::unexpected{problem_of(stored.error())};
-  nodes::optional_reads reads{runtime.access};
+    return tl::unexpected{front::problem_of(stored.error())};
+  optional_reads reads{runtime.access};
   std::vector<calendar_part> out;
   for (const auto& [key, x] : stored->competitions) {
     if (key == own.league() || !std::ranges::binary_search(x.seasons, own.season())
@@ -108,15 +107,15 @@ tl::expected<std::vector<calendar_part>, problem> other_competitions(gateway& ru
       continue;
     const auto address
       = std::string{"fixture-manager/"}.append(key).append("/").append(own.season());
-    if (const auto written = wait_for_records(runtime.access, address); !written)
-      return tl::unexpected{problem_of(written.error())};
+    if (const auto written = front::wait_for_records(runtime.access, address); !written)
+      return tl::unexpected{front::problem_of(written.error())};
     const auto stamp_ms = last_change_ms(runtime.access.store(), address);
     if (!stamp_ms)
-      return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};
+      return tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())};
     out.push_back({std::move(list), *stamp_ms});
   }
   if (const auto& failure = reads.failure())
-    return tl::unexpected{problem_of(*failure)};
+    return tl::unexpected{front::problem_of(*failure)};
   return out;
 }
 
@@ -131,11 +130,9 @@ std::optional<int64_t> last_change_ms(const storage::store& from, const std::str
   return record.handled_ms();
 }
 
-tl::expected<std::vector<calendar_part>, problem> read_calendar_parts(league_services& services,
-                                                                      const Grant& reader,
-                                                                      const std::string& team,
-                                                                      const FixtureList& list,
-                                                                      int64_t stamp_ms) {
+tl::expected<std::vector<calendar_part>, front::problem> read_calendar_parts(
+  league_services& services, const Grant& reader, const std::string& team, const FixtureList& list,
+  int64_t stamp_ms) {
   std::vector<calendar_part> out{{list, stamp_ms}};
   if (std::ranges::count(list.teams(), team, &TeamRef::team) > 0) {
     auto others = other_competitions(services.base, list, team);
@@ -166,4 +163,4 @@ tl::expected<std::vector<calendar_part>, problem> read_calendar_parts(league_ser
   return out;
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

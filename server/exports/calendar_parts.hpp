@@ -11,17 +11,15 @@
 #include <string>
 #include <vector>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// When the latest record of an entity was made.
 std::optional<int64_t> last_change_ms(const storage::store& from, const std::string& address);
 
 /// `list` with its home grounds, followed by the other competitions that `team` plays in that
 /// season, with only what `reader` may see of them. An empty `team` has no others. Blocks.
-tl::expected<std::vector<calendar_part>, problem> read_calendar_parts(league_services& services,
-                                                                      const Grant& reader,
-                                                                      const std::string& team,
-                                                                      const FixtureList& list,
-                                                                      int64_t stamp_ms);
+tl::expected<std::vector<calendar_part>, front::problem> read_calendar_parts(
+  league_services& services, const Grant& reader, const std::string& team, const FixtureList& list,
+  int64_t stamp_ms);
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -20,8 +20,8 @@
 #include "nodes/records/whole_stream.hpp"
 #include "nodes/tenants/tenant_locks.hpp"
 #include "nodes/views/stored_views.hpp"
-#include "server/shared/reads/privacy_facts.hpp"
 #include "server/shared/formats/table_format.hpp"
+#include "server/shared/reads/privacy_facts.hpp"
 #include "server/shared/structure/rules_view.hpp"
 #include "storage/private_files.hpp"
 #include "text/counted.hpp"
@@ -38,7 +38,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -138,7 +138,7 @@ private:
 /// were joined name each other's divisions in their events.
 tl::expected<std::vector<std::string>, std::string> addresses_around(const storage::store& from,
                                                                      const std::string& pyramid) {
-  auto out = addresses_of_tenant(from, pyramid);
+  auto out = nodes::addresses_of_tenant(from, pyramid);
   if (!out)
     return tl::unexpected{out.error().text + '.'};
   std::set<std::string> others;
@@ -150,11 +150,11 @@ tl::expected<std::vector<std::string>, std::string> addresses_around(const stora
   };
   for (const auto& address : *out)
     if (policy().has_live_events(kind_of(address)))
-      if (const auto done = read_matching_records(from, address, 1, {}, note_others); !done)
+      if (const auto done = nodes::read_matching_records(from, address, 1, {}, note_others); !done)
         return tl::unexpected{done.error().text + '.'};
   others.erase(pyramid);
   for (const auto& other : others) {
-    const auto more = addresses_of_tenant(from, other);
+    const auto more = nodes::addresses_of_tenant(from, other);
     if (!more)
       return tl::unexpected{more.error().text + '.'};
     out->insert(out->end(), more->begin(), more->end());
@@ -165,7 +165,7 @@ tl::expected<std::vector<std::string>, std::string> addresses_around(const stora
 /// The entities with live events that may name `league`, or all of them if it is empty.
 tl::expected<std::vector<entity_records>, std::string> find_entities(const storage::store& from,
                                                                      const std::string& league) {
-  auto all = league.empty() ? addresses_with(from, "")
+  auto all = league.empty() ? nodes::addresses_with(from, "")
                             : addresses_around(from, std::string{pyramid_of(league)});
   if (!all)
     return tl::unexpected{all.error()};
@@ -183,9 +183,9 @@ tl::expected<std::vector<entity_records>, std::string> find_entities(const stora
 }
 
 /// What is asked for, when it is there.
-tl::expected<event_filter, std::string> find_filter(const export_request& what,
-                                                    const std::vector<entity_records>& entities) {
-  event_filter out;
+tl::expected<nodes::event_filter, std::string> find_filter(
+  const export_request& what, const std::vector<entity_records>& entities) {
+  nodes::event_filter out;
   for (auto& name : what.messages) {
     const auto* info = catalogue_data::find(std::string_view{name});
     if (!info)
@@ -211,11 +211,11 @@ tl::expected<event_filter, std::string> find_filter(const export_request& what,
 
 constexpr const char* csv_headings_of_events = "handled_ms,message,address,position,facts\r\n";
 
-std::string csv_line(const league_event& x) {
+std::string csv_line(const nodes::league_event& x) {
   auto data = nlohmann::json::parse(x.data);
   return data["handled_ms"].dump() + ',' + x.message + ','
-         + csv_field(data["address"].get<std::string>()) + ',' + data["position"].dump() + ','
-         + csv_field(data["facts"].dump()) + "\r\n";
+         + nodes::csv_field(data["address"].get<std::string>()) + ',' + data["position"].dump()
+         + ',' + nodes::csv_field(data["facts"].dump()) + "\r\n";
 }
 
 /// What everybody sees of records, by the rules that are stored with them.
@@ -224,7 +224,8 @@ public:
   explicit public_view(const storage::store& from) : from_{from} {}
 
   /// Nothing for what everybody may not read. Fails when the rules cannot be read.
-  tl::expected<std::optional<league_event>, std::string> event_of(const cluster::TailRecord& x) {
+  tl::expected<std::optional<nodes::league_event>, std::string> event_of(
+    const cluster::TailRecord& x) {
     const auto pyramid = pyramid_of_address(x.address());
     const auto* rules = rules_at(x.address());
     if (!rules)
@@ -235,7 +236,7 @@ public:
     return nodes::event_of(
       x, std::numeric_limits<size_t>::max(),
       [&](google::protobuf::Message& fact) { filter_message({}, pyramid, *rules, fact, team); },
-      deletions::ignored, loaded_records::reported);
+      nodes::deletions::ignored, nodes::loaded_records::reported);
   }
 
 private:
@@ -269,8 +270,8 @@ private:
   }
 
   const storage::store& from_;
-  std::unique_ptr<view_reader> views_ = read_views_from(from_);
-  std::unique_ptr<stream_summaries> summaries_ = std::make_unique<stream_summaries>();
+  std::unique_ptr<view_reader> views_ = nodes::read_views_from(from_);
+  std::unique_ptr<nodes::stream_summaries> summaries_ = std::make_unique<nodes::stream_summaries>();
   privacy_facts facts_{from_, *summaries_};
   std::map<std::string, publication> pyramids_;
   std::map<std::string, std::optional<entity_standing>> entities_;
@@ -285,9 +286,10 @@ struct later {
 
 /// Writes the events in their order; how many there were.
 tl::expected<uint64_t, std::string> write_events(std::vector<entity_records>& entities,
-                                                 const event_filter& filter, bool csv,
+                                                 const nodes::event_filter& filter, bool csv,
                                                  std::optional<public_view> everybody,
-                                                 whole_file& out, const end_signals& signals) {
+                                                 nodes::whole_file& out,
+                                                 const nodes::end_signals& signals) {
   const auto share = std::max(min_ahead_bytes, ahead_bytes / std::max<size_t>(entities.size(), 1));
   std::priority_queue<entity_records*, std::vector<entity_records*>, later> waiting;
   size_t held = 0;
@@ -308,9 +310,10 @@ tl::expected<uint64_t, std::string> write_events(std::vector<entity_records>& en
     auto record = next.take();
     if (!record)
       return tl::unexpected{record.error()};
-    const auto shown = everybody ? everybody->event_of(*record)
-                                 : event_of(*record, std::numeric_limits<size_t>::max(), {},
-                                            deletions::ignored, loaded_records::reported);
+    const auto shown
+      = everybody ? everybody->event_of(*record)
+                  : nodes::event_of(*record, std::numeric_limits<size_t>::max(), {},
+                                    nodes::deletions::ignored, nodes::loaded_records::reported);
     if (!shown)
       return tl::unexpected{shown.error()};
     const auto& event = *shown;
@@ -333,34 +336,34 @@ tl::expected<uint64_t, std::string> write_events(std::vector<entity_records>& en
 
 } // namespace
 
-int export_events(const common_options& options, const export_request& what) {
+int export_events(const nodes::common_options& options, const export_request& what) {
   // So that a file that is not complete is removed.
-  const end_signals signals;
-  auto out = whole_file::create(what.file, what.force, storage::private_file_mode);
+  const nodes::end_signals signals;
+  auto out = nodes::whole_file::create(what.file, what.force, storage::private_file_mode);
   if (!out)
-    return fail(out.error());
-  auto store = open_records(options, what.league.empty() ? expected_reads::all_records
-                                                         : expected_reads::some);
+    return nodes::fail(out.error());
+  auto store = nodes::open_records(options, what.league.empty() ? nodes::expected_reads::all_records
+                                                                : nodes::expected_reads::some);
   if (!store)
-    return fail(store.error());
-  if (const auto whole = check_not_loading(**store, pyramid_of(what.league)); !whole)
-    return fail(whole.error().text);
+    return nodes::fail(store.error());
+  if (const auto whole = nodes::check_not_loading(**store, pyramid_of(what.league)); !whole)
+    return nodes::fail(whole.error().text);
   auto entities = find_entities(**store, what.league);
   if (!entities)
-    return fail(entities.error());
+    return nodes::fail(entities.error());
   auto filter = find_filter(what, *entities);
   if (!filter)
-    return fail(filter.error());
+    return nodes::fail(filter.error());
   auto everybody = what.is_public ? std::optional<public_view>{**store} : std::nullopt;
   auto count
     = write_events(*entities, *filter, what.format == "csv", std::move(everybody), *out, signals);
   if (!count)
-    return fail(count.error());
+    return nodes::fail(count.error());
   if (auto finished = out->finish(); !finished)
-    return fail(finished.error());
+    return nodes::fail(finished.error());
   if (what.file != "-")
     std::cerr << "Exported " << counted(*count, "event") << " to " << what.file << ".\n";
   return 0;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

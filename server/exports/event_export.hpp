@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// What of the events is exported, and how.
 struct export_request {
@@ -27,6 +27,6 @@ struct export_request {
 /// Writes the events that were committed, in the order in which they were handled, as live events
 /// have them. The file is there as a whole or not at all. Fails for a league, a team or a message
 /// that is not there.
-int export_events(const common_options& options, const export_request& what);
+int export_events(const nodes::common_options& options, const export_request& what);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

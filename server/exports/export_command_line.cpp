@@ -4,9 +4,9 @@
 
 #include <memory>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
-void add_export_command(CLI::App& app, arguments& args, chosen_command& chosen) {
+void add_export_command(CLI::App& app, nodes::arguments& args, nodes::chosen_command& chosen) {
   auto what = std::make_shared<export_request>();
   auto* command = app.add_subcommand("export", "Export the events of all seasons to a file");
   command->footer(
@@ -30,8 +30,9 @@ void add_export_command(CLI::App& app, arguments& args, chosen_command& chosen) 
     ->add_option("--format", what->format,
                  "Output format (default: jsonl, one JSON object per line)")
     ->check(CLI::IsMember({"jsonl", "csv"}));
-  on_chosen(*command, args, chosen,
-            [what](const common_options& options) { return export_events(options, *what); });
+  nodes::on_chosen(*command, args, chosen, [what](const nodes::common_options& options) {
+    return export_events(options, *what);
+  });
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -9,13 +9,15 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
-#include "server/exports/renderings.hpp"
 #include "server/exports/calendar_parts.hpp"
+#include "server/exports/renderings.hpp"
 #include "server/shared/gateway/moved_teams.hpp"
 
-namespace touchline::front {
+namespace touchline::server {
 
-namespace json_schema {
+namespace schemas {
+
+using namespace front::json_schema;
 
 namespace {
 
@@ -38,24 +40,26 @@ json positions_schema() {
 
 } // namespace
 
-} // namespace json_schema
+} // namespace schemas
 
 namespace {
 
 /// The form in which a request wants its answer.
-using rendering_choice = std::function<tl::expected<rendering, problem>(exchange&)>;
+using rendering_choice
+  = std::function<tl::expected<front::rendering, front::problem>(front::exchange&)>;
 
-rendering calendar_of(league_services& services, const exchange& x, const std::string& team) {
+front::rendering calendar_of(league_services& services, const front::exchange& x,
+                             const std::string& team) {
   return as_calendar(team,
                      std::bind_front(read_calendar_parts, std::ref(services), *x.holder, team));
 }
 
 /// Serves a read about a season in another form than JSON.
 template <class Message>
-route_handler rendered(league_services& services, message_handler& messages,
-                       rendering_choice choose) {
+front::route_handler rendered(league_services& services, front::message_handler& messages,
+                              rendering_choice choose) {
   return [read = services.base.routes.find(number_of<Message>), &messages,
-          choose = std::move(choose)](const shared_exchange& x) {
+          choose = std::move(choose)](const front::shared_exchange& x) {
     auto how = choose(*x);
     if (!how)
       return x->refuse(how.error());
@@ -70,8 +74,8 @@ route_handler rendered(league_services& services, message_handler& messages,
 }
 
 /// Refuses a caller who does not get the season's results.
-route_handler of_results(league_services& services, route_handler handler) {
-  return [&services, handler = std::move(handler)](const shared_exchange& x) {
+front::route_handler of_results(league_services& services, front::route_handler handler) {
+  return [&services, handler = std::move(handler)](const front::shared_exchange& x) {
     const auto address = "stats-manager/" + x->path.field("league") + '/' + x->path.field("season");
     services.when_shown(x, address, [handler, x] { handler(x); });
   };
@@ -79,7 +83,7 @@ route_handler of_results(league_services& services, route_handler handler) {
 
 /// Reads for a request, which is refused if that fails.
 template <class Reply, class Message>
-void read_for_calendar(league_services& services, const shared_exchange& x, Message question,
+void read_for_calendar(league_services& services, const front::shared_exchange& x, Message question,
                        std::function<void(const Reply&)> then) {
   const auto& info = *catalogue_data::find(number_of<Message>);
   services.base.client.ask(
@@ -90,22 +94,22 @@ void read_for_calendar(league_services& services, const shared_exchange& x, Mess
       if (reply.code == UNSUPPORTED)
         return then(body);
       if (!reply.ok() || !body.ParseFromString(reply.body))
-        return x->refuse(problem_of({reply.ok() ? DAMAGED : reply.code, reply.text}));
+        return x->refuse(front::problem_of({reply.ok() ? DAMAGED : reply.code, reply.text}));
       then(body);
     });
 }
 
 /// The calendar of the season that a team plays, or played last. It follows a team that has moved
 /// to another league, if the reader may see that league.
-void serve_current_calendar(league_services& services, message_handler& messages,
-                            const shared_exchange& x, const TeamGet& get, int moves = 0) {
+void serve_current_calendar(league_services& services, front::message_handler& messages,
+                            const front::shared_exchange& x, const TeamGet& get, int moves = 0) {
   const auto serve = [&services, &messages, x, team = get.team()](const std::string& league,
                                                                   const std::string& season) {
     if (season.empty())
       return x->refuse(
-        wrong(NOT_FOUND, phrase("route.team-without-season",
-                                "{team, team} have not been entered in a season yet.",
-                                {{"team", excerpt(team)}})));
+        front::wrong(NOT_FOUND, phrase("route.team-without-season",
+                                       "{team, team} have not been entered in a season yet.",
+                                       {{"team", excerpt(team)}})));
     x->where.found = services.base.routes.find(number_of<FixtureListGet>);
     x->where.fields = {{"league", league}, {"season", season}};
     x->shown = calendar_of(services, *x, team);
@@ -136,109 +140,118 @@ void serve_current_calendar(league_services& services, message_handler& messages
   });
 }
 
-constexpr route_parameter export_language_parameter{
+constexpr front::route_parameter export_language_parameter{
   "language", "query", "Write the file for people who speak this language, such as de"};
 
 /// Empty if none is asked for, and English if there is no translation.
-std::string export_language_of(exchange& x) {
-  const auto asked = take_parameter(x.request.query, "language");
+std::string export_language_of(front::exchange& x) {
+  const auto asked = front::take_parameter(x.request.query, "language");
   return asked.empty() ? asked : mail::language_tagged(asked).tag;
 }
 
-csv_audience csv_audience_of(exchange& x) {
-  return {take_parameter(x.request.query, "locale"), export_language_of(x)};
+csv_audience csv_audience_of(front::exchange& x) {
+  return {front::take_parameter(x.request.query, "locale"), export_language_of(x)};
 }
 
-tl::expected<rendering, problem> fixtures_csv_of(exchange& x) {
-  const auto postponed = take_parameter(x.request.query, "postponed_from");
+tl::expected<front::rendering, front::problem> fixtures_csv_of(front::exchange& x) {
+  const auto postponed = front::take_parameter(x.request.query, "postponed_from");
   if (!postponed.empty() && postponed != "true" && postponed != "false")
-    return tl::unexpected{wrong(INVALID_ARGUMENT, "`postponed_from` must be true or false.")};
+    return tl::unexpected{
+      front::wrong(INVALID_ARGUMENT, "`postponed_from` must be true or false.")};
   return as_fixtures_csv(csv_audience_of(x), false, postponed == "true");
 }
 
-void add_spreadsheet_routes(route_list& routes, league_services& services,
-                            message_handler& messages) {
-  auto add_csv = [&routes](const char* name, const char* summary, route_handler handler,
-                           decltype(route_description::parameters) more = {}) {
-    route_description about{
+void add_spreadsheet_routes(front::route_list& routes, league_services& services,
+                            front::message_handler& messages) {
+  auto add_csv = [&routes](const char* name, const char* summary, front::route_handler handler,
+                           decltype(front::route_description::parameters) more = {}) {
+    front::route_description about{
       .summary = summary,
       .parameters
       = {league_in_path,
          season_in_path,
          {"locale", "query", "Format the file for a language and region, such as de-AT"},
          export_language_parameter,
-         if_none_match},
+         front::if_none_match},
       .content_type = "text/csv"};
     about.parameters.insert(about.parameters.end(), more.begin(), more.end());
     routes.add({"GET", season_path(name), name, permission::reader, std::move(handler), about});
   };
   add_csv("table.csv", "Download the table as CSV",
-          rendered<LeagueTableGet>(services, messages,
-                                   [](exchange& x) { return as_table_csv(csv_audience_of(x)); }));
+          rendered<LeagueTableGet>(services, messages, [](front::exchange& x) {
+            return as_table_csv(csv_audience_of(x));
+          }));
   add_csv("fixtures.csv", "Download the fixture list and results as CSV",
           rendered<FixtureListGet>(services, messages, fixtures_csv_of),
           {{"postponed_from", "query", "true adds the former dates of postponed matches"}});
   add_csv("results.csv", "Download the results as CSV",
-          of_results(services, rendered<FixtureListGet>(services, messages, [](exchange& x) {
+          of_results(services, rendered<FixtureListGet>(services, messages, [](front::exchange& x) {
                        return as_fixtures_csv(csv_audience_of(x), true);
                      })));
 
-  auto add_workbook = [&routes](const char* name, const char* summary, route_handler handler) {
-    routes.add({"GET", season_path(name), name, permission::reader, std::move(handler),
-                route_description{.summary = summary,
-                                  .parameters = {league_in_path, season_in_path,
-                                                 export_language_parameter, if_none_match},
-                                  .content_type = xlsx_type}});
-  };
+  auto add_workbook
+    = [&routes](const char* name, const char* summary, front::route_handler handler) {
+        routes.add(
+          {"GET", season_path(name), name, permission::reader, std::move(handler),
+           front::route_description{.summary = summary,
+                                    .parameters = {league_in_path, season_in_path,
+                                                   export_language_parameter, front::if_none_match},
+                                    .content_type = xlsx_type}});
+      };
   add_workbook("table.xlsx", "Download the table as an Excel workbook",
-               rendered<LeagueTableGet>(services, messages, [](exchange& x) {
+               rendered<LeagueTableGet>(services, messages, [](front::exchange& x) {
                  return as_table_workbook(export_language_of(x));
                }));
   add_workbook("fixtures.xlsx", "Download the fixture list and results as an Excel workbook",
-               rendered<FixtureListGet>(services, messages, [](exchange& x) {
+               rendered<FixtureListGet>(services, messages, [](front::exchange& x) {
                  return as_fixtures_workbook(export_language_of(x));
                }));
 }
 
-void add_calendar_routes(route_list& routes, league_services& services, message_handler& messages) {
-  const route_parameter team{"team", "path", "The team's key"};
-  const auto of_season = rendered<FixtureListGet>(services, messages, [&services](exchange& x) {
-    return calendar_of(services, x, x.path.field("team"));
-  });
+void add_calendar_routes(front::route_list& routes, league_services& services,
+                         front::message_handler& messages) {
+  const front::route_parameter team{"team", "path", "The team's key"};
+  const auto of_season
+    = rendered<FixtureListGet>(services, messages, [&services](front::exchange& x) {
+        return calendar_of(services, x, x.path.field("team"));
+      });
+  routes.add({"GET", season_path("teams/{team}/fixtures.ics"), "fixtures.ics", permission::reader,
+              of_season,
+              front::route_description{
+                .summary = "Download a team's league and cup fixtures for one season as a calendar",
+                .parameters = {league_in_path, season_in_path, team, front::if_none_match},
+                .content_type = "text/calendar"}});
   routes.add(
-    {"GET", season_path("teams/{team}/fixtures.ics"), "fixtures.ics", permission::reader, of_season,
-     route_description{.summary
-                       = "Download a team's league and cup fixtures for one season as a calendar",
-                       .parameters = {league_in_path, season_in_path, team, if_none_match},
-                       .content_type = "text/calendar"}});
-  routes.add({"GET", season_path("fixtures.ics"), "season.ics", permission::reader, of_season,
-              route_description{.summary = "Download a season's fixtures as a calendar",
-                                .parameters = {league_in_path, season_in_path, if_none_match},
-                                .content_type = "text/calendar"}});
+    {"GET", season_path("fixtures.ics"), "season.ics", permission::reader, of_season,
+     front::route_description{.summary = "Download a season's fixtures as a calendar",
+                              .parameters = {league_in_path, season_in_path, front::if_none_match},
+                              .content_type = "text/calendar"}});
   routes.add(
     {"GET", "/v1/leagues/{league}/teams/{team}/fixtures.ics", "team.ics", permission::reader,
-     [&services, &messages](const shared_exchange& x) {
+     [&services, &messages](const front::shared_exchange& x) {
        serve_current_calendar(services, messages, x,
                               team_request(x->path.field("league"), x->path.field("team")));
      },
-     route_description{
+     front::route_description{
        .summary
        = "Subscribe to a calendar of a team's league and cup fixtures in the current season",
-       .parameters = {league_in_path, team, if_none_match},
+       .parameters = {league_in_path, team, front::if_none_match},
        .content_type = "text/calendar"}});
 }
 
 } // namespace
 
-void add_export_routes(route_list& routes, league_services& services, message_handler& messages) {
-  routes.add({"GET", season_path("positions"), "positions.get", permission::reader,
-              of_results(services, rendered<FixtureListGet>(
-                                     services, messages, [](exchange&) { return as_positions(); })),
-              route_description{.summary = "Get each team's position and points after each round",
-                                .parameters = {league_in_path, season_in_path, if_none_match},
-                                .response = {"Positions", json_schema::positions_schema()}}});
+void add_export_routes(front::route_list& routes, league_services& services,
+                       front::message_handler& messages) {
+  routes.add(
+    {"GET", season_path("positions"), "positions.get", permission::reader,
+     of_results(services, rendered<FixtureListGet>(
+                            services, messages, [](front::exchange&) { return as_positions(); })),
+     front::route_description{.summary = "Get each team's position and points after each round",
+                              .parameters = {league_in_path, season_in_path, front::if_none_match},
+                              .response = {"Positions", schemas::positions_schema()}}});
   add_spreadsheet_routes(routes, services, messages);
   add_calendar_routes(routes, services, messages);
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -60,4 +60,4 @@ std::string fixtures_csv(const FixtureList& list, bool played_only,
   return csv_for(fixture_sheet(list, played_only, with_postponed_from), style);
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

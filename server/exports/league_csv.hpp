@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// A table as CSV (RFC 4180), a row for each team, with the names of the columns first. With the
 /// style of a country it is for people: with a mark of its encoding, headings as people write them
@@ -21,4 +21,4 @@ std::string fixtures_csv(const FixtureList& list, bool played_only,
                          const std::optional<league::csv_style>& style = {},
                          bool with_postponed_from = true);
 
-} // namespace touchline::front
+} // namespace touchline::server

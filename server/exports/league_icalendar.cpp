@@ -11,7 +11,7 @@
 #include <chrono>
 #include <cstdio>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -59,7 +59,7 @@ std::string begin_of(const Fixture& x, const FixtureList& list) {
   const auto minutes = list.cup().format().tournament().match_minutes();
   const auto duration
     = calendar_line(minutes == 0 ? "DURATION:PT2H" : "DURATION:PT" + std::to_string(minutes) + 'M');
-  if (auto instant = nodes::kick_off_ms(x, list.rules().time_zone()))
+  if (auto instant = kick_off_ms(x, list.rules().time_zone()))
     return calendar_line("DTSTART:" + utc_text(*instant)) + duration;
   auto date = digits_of(day_of(x));
   auto time = digits_of(x.time());
@@ -207,4 +207,4 @@ std::string calendar_line(std::string_view line) {
   return out.append(line).append("\r\n");
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

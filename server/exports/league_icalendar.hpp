@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// The fixtures of a team, or of all with an empty key, as a calendar (RFC 5545) as of `stamp_ms`
 /// since 1970. Nothing when there are none, unless the team is in the list. A match takes two
@@ -49,4 +49,4 @@ std::string calendar_text(std::string_view text);
 /// character is cut (RFC 5545, 3.1).
 std::string calendar_line(std::string_view line);
 
-} // namespace touchline::front
+} // namespace touchline::server

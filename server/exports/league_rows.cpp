@@ -11,7 +11,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -249,4 +249,4 @@ std::string fixture_state_name(FixtureState state) {
   return name;
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// Column headings and the rows below them.
 struct sheet {
@@ -40,4 +40,4 @@ std::string ruling_cell(const Fixture& x);
 /// match any more.
 std::string cup_round_of(const Fixture& match);
 
-} // namespace touchline::front
+} // namespace touchline::server

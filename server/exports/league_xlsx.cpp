@@ -6,7 +6,7 @@
 
 #include <utility>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -27,4 +27,4 @@ std::string fixtures_workbook(const FixtureList& list, std::string_view language
                      language);
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -3,8 +3,8 @@
 #include "league/files/tables/point_decisions.hpp"
 #include "league/files/tables/setting_rows.hpp"
 #include "league/rules/rules.hpp"
-#include "server/shared/formats/field_labels.hpp"
 #include "server/shared/formats/email_language.hpp"
+#include "server/shared/formats/field_labels.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -67,7 +67,7 @@ phrase sheet_heading(const std::string& column) {
 phrase sheet_tie_break(const std::string& name) {
   for (int x = 1; TieBreak_IsValid(x); ++x)
     if (league::to_string(static_cast<league::tie_break>(x - 1)) == name)
-      return nodes::label_of_choice(TieBreak_Name(static_cast<TieBreak>(x)));
+      return label_of_choice(TieBreak_Name(static_cast<TieBreak>(x)));
   return name;
 }
 
@@ -150,4 +150,4 @@ sheet for_people(sheet x, std::string_view language) {
   return x;
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

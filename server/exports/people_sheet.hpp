@@ -5,11 +5,11 @@
 
 #include <string_view>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// Has headings such as "Home goals", and the teams' names without their keys. With a language, it
 /// also translates states and other choices, and lists the season's rules below the matches instead
 /// of as JSON. An import must know the translated words: see data/imports.
 sheet for_people(sheet x, std::string_view language);
 
-} // namespace touchline::front
+} // namespace touchline::server

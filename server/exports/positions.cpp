@@ -12,7 +12,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace touchline::front {
+namespace touchline::server {
 
 using nlohmann::json;
 
@@ -109,4 +109,4 @@ json positions_json(const FixtureList& season) {
   return out;
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -9,7 +9,7 @@
 
 #include <cstddef>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// Rounds of a season whose places are told: more than any league of 64 teams plays.
 inline constexpr std::size_t max_rounds = 256;
@@ -22,4 +22,4 @@ inline constexpr std::size_t max_rounds = 256;
 /// them. Each team also has `places`, which tied teams share.
 nlohmann::json positions_json(const FixtureList& season);
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -11,17 +11,18 @@
 
 #include <utility>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
 using google::protobuf::Message;
-using text_result = tl::expected<std::string, problem>;
+using text_result = tl::expected<std::string, front::problem>;
 
 constexpr const char* csv_type = "text/csv; charset=utf-8; header=present";
 
 /// Nothing for programs.
-tl::expected<std::optional<league::csv_style>, problem> style_of(const csv_audience& audience) {
+tl::expected<std::optional<league::csv_style>, front::problem> style_of(
+  const csv_audience& audience) {
   const auto& locale = audience.locale.empty() ? audience.language : audience.locale;
   if (locale.empty())
     return std::nullopt;
@@ -30,7 +31,7 @@ tl::expected<std::optional<league::csv_style>, problem> style_of(const csv_audie
     style->language = audience.language;
   if (style)
     return style;
-  problem why;
+  front::problem why;
   why.detail
     = phrase("export.unknown-locale",
              "\"{locale}\" is not a valid locale. Give a language and a country, such as de-AT.",
@@ -46,35 +47,38 @@ std::string variant_of(const csv_audience& x) {
 
 } // namespace
 
-rendering as_positions() {
+front::rendering as_positions() {
   return {"application/json", [](const Message& x, int64_t) {
             return text_result{positions_json(static_cast<const FixtureList&>(x)).dump()};
           }};
 }
 
-tl::expected<rendering, problem> as_table_csv(const csv_audience& audience) {
+tl::expected<front::rendering, front::problem> as_table_csv(const csv_audience& audience) {
   return style_of(audience).map([&audience](const std::optional<league::csv_style>& style) {
-    return rendering{csv_type,
-                     [style](const Message& x, int64_t) {
-                       return text_result{table_csv(static_cast<const LeagueTable&>(x), style)};
-                     },
-                     false, variant_of(audience)};
+    return front::rendering{csv_type,
+                            [style](const Message& x, int64_t) {
+                              return text_result{
+                                table_csv(static_cast<const LeagueTable&>(x), style)};
+                            },
+                            false, variant_of(audience)};
   });
 }
 
-tl::expected<rendering, problem> as_fixtures_csv(const csv_audience& audience, bool played_only,
-                                                 bool with_postponed_from) {
+tl::expected<front::rendering, front::problem> as_fixtures_csv(const csv_audience& audience,
+                                                               bool played_only,
+                                                               bool with_postponed_from) {
   return style_of(audience).map([&](const std::optional<league::csv_style>& style) {
-    return rendering{csv_type,
-                     [=](const Message& x, int64_t) {
-                       return text_result{fixtures_csv(static_cast<const FixtureList&>(x),
-                                                       played_only, style, with_postponed_from)};
-                     },
-                     false, variant_of(audience) + (with_postponed_from ? "+postponed" : "")};
+    return front::rendering{
+      csv_type,
+      [=](const Message& x, int64_t) {
+        return text_result{fixtures_csv(static_cast<const FixtureList&>(x), played_only, style,
+                                        with_postponed_from)};
+      },
+      false, variant_of(audience) + (with_postponed_from ? "+postponed" : "")};
   });
 }
 
-rendering as_table_workbook(const std::string& language) {
+front::rendering as_table_workbook(const std::string& language) {
   return {xlsx_type,
           [language](const Message& x, int64_t) {
             return text_result{table_workbook(static_cast<const LeagueTable&>(x), language)};
@@ -82,7 +86,7 @@ rendering as_table_workbook(const std::string& language) {
           false, language};
 }
 
-rendering as_fixtures_workbook(const std::string& language) {
+front::rendering as_fixtures_workbook(const std::string& language) {
   return {xlsx_type,
           [language](const Message& x, int64_t) {
             return text_result{fixtures_workbook(static_cast<const FixtureList&>(x), language)};
@@ -90,7 +94,7 @@ rendering as_fixtures_workbook(const std::string& language) {
           false, language};
 }
 
-rendering as_calendar(const std::string& team, calendar_reader read_parts) {
+front::rendering as_calendar(const std::string& team, calendar_reader read_parts) {
   return {
     "text/calendar; charset=utf-8",
     [team, read_parts = std::move(read_parts)](const Message& x, int64_t stamp_ms) -> text_result {
@@ -100,7 +104,7 @@ rendering as_calendar(const std::string& team, calendar_reader read_parts) {
       auto out = season_calendar(*parts, team);
       if (out)
         return *out;
-      problem why;
+      front::problem why;
       why.code = NOT_FOUND;
       why.detail = team.empty()
                      ? phrase("export.no-fixtures", "This season has no fixtures with dates yet.")
@@ -112,7 +116,7 @@ rendering as_calendar(const std::string& team, calendar_reader read_parts) {
     true};
 }
 
-std::optional<rendering> csv_of(uint32_t number) {
+std::optional<front::rendering> csv_of(uint32_t number) {
   if (number == number_of<LeagueTableGet>)
     return as_table_csv({}).value();
   if (number == number_of<FixtureListGet>)
@@ -120,4 +124,4 @@ std::optional<rendering> csv_of(uint32_t number) {
   return std::nullopt;
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -102,4 +102,4 @@ phrase division_has_no_cup_forecast(const forecast_material& from) {
                 {{"division", from.seasons[from.season].league}});
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

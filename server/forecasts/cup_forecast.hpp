@@ -7,7 +7,7 @@
 
 #include <cstdint>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Whether `runs` is reduced to keep the forecast of a large cup quick.
 enum class run_count : std::uint8_t { bounded_by_size, as_asked };
@@ -22,4 +22,4 @@ phrase cup_has_no_table_forecast(const forecast_material& from);
 /// The refusal of a cup's forecast for a division.
 phrase division_has_no_cup_forecast(const forecast_material& from);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -184,4 +184,4 @@ std::string score_text(const league::scoreline& x) {
   return std::to_string(x.home_goals) + '-' + std::to_string(x.away_goals);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

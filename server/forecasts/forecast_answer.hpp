@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Matches of so many days are forecast one by one, unless somebody says otherwise.
 inline constexpr int usual_forecast_days = 7;
@@ -36,4 +36,4 @@ std::string key_of(forecast::prize what);
 /// "2-1".
 std::string score_text(const league::scoreline& x);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -5,11 +5,11 @@
 #include "league/forecast/evaluation.hpp"
 #include "nodes/access/open_access.hpp"
 #include "nodes/command_line/standard_output.hpp"
-#include "server/imports/requests/reading_options.hpp"
 #include "server/forecasts/cup_forecast.hpp"
 #include "server/forecasts/forecast_answer.hpp"
 #include "server/forecasts/forecast_format.hpp"
 #include "server/forecasts/league_material.hpp"
+#include "server/imports/requests/reading_options.hpp"
 #include "server/seasons/season_messages.hpp"
 
 #include <algorithm>
@@ -18,7 +18,7 @@
 #include <memory>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -77,10 +77,10 @@ tl::expected<forecast_material, std::string> read_files(const outlook_request& r
   return material;
 }
 
-tl::expected<forecast_material, std::string> read_league(const common_options& options,
+tl::expected<forecast_material, std::string> read_league(const nodes::common_options& options,
                                                          const std::string& league,
                                                          const std::string& season) {
-  auto access = open_access(options);
+  auto access = nodes::open_access(options);
   if (!access)
     return tl::unexpected{access.error().text};
   auto& reached = **access;
@@ -93,15 +93,16 @@ tl::expected<forecast_material, std::string> read_league(const common_options& o
 }
 
 int print_cup_outlook(const outlook_request& request, const forecast_material& material,
-                      output_format format) {
+                      nodes::output_format format) {
   if (request.each_match || !request.after.empty() || !request.assumed.empty())
-    return fail(material.cup->league_name()
-                + " is a cup. Forecast it without `matches`, --after and --if.");
+    return nodes::fail(material.cup->league_name()
+                       + " is a cup. Forecast it without `matches`, --after and --if.");
   CupForecastGet asked;
   asked.set_runs(request.options.runs);
   asked.set_seed(request.options.seed);
   const auto count = request.has_runs ? run_count::as_asked : run_count::bounded_by_size;
-  return print_result(format_cup_forecast(forecast_stored_cup(asked, material, count), format));
+  return nodes::print_result(
+    format_cup_forecast(forecast_stored_cup(asked, material, count), format));
 }
 
 int print_outlook(const outlook_request& request, const league_arguments& args) {
@@ -109,13 +110,14 @@ int print_outlook(const outlook_request& request, const league_arguments& args) 
   const auto is_league = request.what.size() == 2
                          && !std::filesystem::exists(request.what.front(), failed)
                          && !std::filesystem::exists(request.what.back(), failed);
-  auto options = resolve(args, is_league ? cluster_file::connect : cluster_file::settings_only);
+  auto options = nodes::resolve(args, is_league ? nodes::cluster_file::connect
+                                                : nodes::cluster_file::settings_only);
   if (!options)
     return 1;
   auto material = is_league ? read_league(*options, request.what[0], request.what[1])
                             : read_files(request, args.choice);
   if (!material)
-    return fail(material.error());
+    return nodes::fail(material.error());
   if (material->cup)
     return print_cup_outlook(request, *material, options->format);
   ForecastGet asked;
@@ -126,13 +128,13 @@ int print_outlook(const outlook_request& request, const league_arguments& args) 
   asked.set_seed(request.options.seed);
   auto question = read_question(asked, *material, "--");
   if (!question)
-    return fail(question.error());
+    return nodes::fail(question.error());
   auto found = forecast::forecast_season(*question);
   if (!found)
-    return fail(found.error());
+    return nodes::fail(found.error());
   const forecast_heading about{*question};
-  return print_result(request.each_match ? format_matches(about, *found, options->format)
-                                         : format_forecast(about, *found, options->format));
+  return nodes::print_result(request.each_match ? format_matches(about, *found, options->format)
+                                                : format_forecast(about, *found, options->format));
 }
 
 std::shared_ptr<outlook_request> add_outlook(CLI::App& command, league_arguments& args) {
@@ -157,21 +159,21 @@ std::shared_ptr<outlook_request> add_outlook(CLI::App& command, league_arguments
                      "Random seed; the same seed gives the same forecast (default: 1)");
   add_reading(command, args);
   add_deductions(command, args);
-  add_common(command, args);
-  add_output(command, args);
+  nodes::add_common(command, args);
+  nodes::add_output(command, args);
   return request;
 }
 
 int run_outlook(const outlook_request& request, league_arguments& args) {
   if (request.what.empty()) {
     constexpr int wrong_usage = 2;
-    fail("Give a season file, or the keys of a division and a season.");
+    nodes::fail("Give a season file, or the keys of a division and a season.");
     return wrong_usage;
   }
   return parse_deductions(args) ? print_outlook(request, args) : 1;
 }
 
-void add_matches(CLI::App& forecast, league_arguments& args, chosen_command& chosen) {
+void add_matches(CLI::App& forecast, league_arguments& args, nodes::chosen_command& chosen) {
   auto* matches
     = forecast.add_subcommand("matches", "Forecast upcoming matches and show what is at stake");
   auto request = add_outlook(*matches, args);
@@ -190,21 +192,22 @@ void add_matches(CLI::App& forecast, league_arguments& args, chosen_command& cho
 int evaluate_files(const std::vector<std::string>& files, const league_arguments& args) {
   auto read = read_all(files, args.choice.reading);
   if (!read)
-    return fail(read.error());
+    return nodes::fail(read.error());
   std::vector<forecast::dated_season> seasons;
   for (auto& season : *read)
     seasons.push_back(forecast::to_dated_season(season));
   auto found = forecast::evaluate(seasons);
   if (found.matches == 0)
-    return fail("There are no results to compare the forecasts with. Use files of seasons that "
-                "have been played.");
+    return nodes::fail(
+      "There are no results to compare the forecasts with. Use files of seasons that "
+      "have been played.");
   for (auto& note : found.notes)
     std::cerr << note << '\n';
-  return print_result(
-    format_evaluation(found, args.format == "json" ? output_format::json : output_format::text));
+  return nodes::print_result(format_evaluation(
+    found, args.format == "json" ? nodes::output_format::json : nodes::output_format::text));
 }
 
-void add_evaluate(CLI::App& forecast, league_arguments& args, chosen_command& chosen) {
+void add_evaluate(CLI::App& forecast, league_arguments& args, nodes::chosen_command& chosen) {
   auto files = std::make_shared<std::vector<std::string>>();
   auto* evaluate
     = forecast.add_subcommand("evaluate", "Measure the accuracy of forecasts against past seasons");
@@ -213,14 +216,14 @@ void add_evaluate(CLI::App& forecast, league_arguments& args, chosen_command& ch
   evaluate->add_option("FILE", *files, "Season files: football.json, CSV, XLSX or Football.TXT")
     ->required();
   add_reading(*evaluate, args);
-  add_report_output(*evaluate, args);
+  nodes::add_report_output(*evaluate, args);
   evaluate->callback(
     [files, &args, &chosen] { chosen = [files, &args] { return evaluate_files(*files, args); }; });
 }
 
 } // namespace
 
-void add_forecast_commands(CLI::App& app, league_arguments& args, chosen_command& chosen) {
+void add_forecast_commands(CLI::App& app, league_arguments& args, nodes::chosen_command& chosen) {
   auto* forecast = app.add_subcommand(
     "forecast", "Forecast a division's final positions, or who will win a cup");
   auto request = add_outlook(*forecast, args);
@@ -233,4 +236,4 @@ void add_forecast_commands(CLI::App& app, league_arguments& args, chosen_command
   });
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -3,8 +3,8 @@
 
 #include "server/program/league_command_line.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
-void add_forecast_commands(CLI::App& app, league_arguments& args, chosen_command& chosen);
+void add_forecast_commands(CLI::App& app, league_arguments& args, nodes::chosen_command& chosen);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -11,7 +11,7 @@
 #include <exception>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -73,7 +73,7 @@ actors::side_result make_answer(const actors::side_read& read, const forecast_ma
 
 } // namespace
 
-forecast_desk::forecast_desk(caf::actor_system& system, whole_store_opener open_store)
+forecast_desk::forecast_desk(caf::actor_system& system, nodes::whole_store_opener open_store)
   : system_{system},
     open_store_{std::move(open_store)} {
   show_metrics();
@@ -189,11 +189,11 @@ tl::expected<forecast_material, refusal> forecast_desk::read_season(const season
 
 /// With the lock held.
 void forecast_desk::show_metrics() const {
-  show_gauge(system_, "waiting-forecasts", "Distinct forecasts waiting to be calculated.",
-             waiting_.size());
-  show_total(system_, "forecasts", "Forecasts calculated, excluding cached replies.", made_);
-  show_total(system_, "refused-forecasts",
-             "Forecast requests rejected because the queue was full or too slow.", refused_);
+  nodes::show_gauge(system_, "waiting-forecasts", "Distinct forecasts waiting to be calculated.",
+                    waiting_.size());
+  nodes::show_total(system_, "forecasts", "Forecasts calculated, excluding cached replies.", made_);
+  nodes::show_total(system_, "refused-forecasts",
+                    "Forecast requests rejected because the queue was full or too slow.", refused_);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -21,7 +21,7 @@
 #include <thread>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Answers that a node keeps; the one that was asked for longest ago is made again.
 inline constexpr std::size_t max_kept_forecasts = 256;
@@ -33,9 +33,9 @@ inline constexpr std::size_t max_kept_forecast_bytes = 131'072;
 inline constexpr std::int64_t forecast_patience_ms = 4'000;
 
 /// See the head of this file. It has no thread and no connection before the first question.
-class forecast_desk final : public side_read_worker {
+class forecast_desk final : public nodes::side_read_worker {
 public:
-  forecast_desk(caf::actor_system& system, whole_store_opener open_store);
+  forecast_desk(caf::actor_system& system, nodes::whole_store_opener open_store);
   forecast_desk(const forecast_desk&) = delete;
   forecast_desk& operator=(const forecast_desk&) = delete;
   ~forecast_desk() override;
@@ -72,7 +72,7 @@ private:
   void show_metrics() const;
 
   caf::actor_system& system_;
-  whole_store_opener open_store_;
+  nodes::whole_store_opener open_store_;
 
   std::mutex mutex_;
   std::condition_variable came_;
@@ -91,12 +91,12 @@ private:
 };
 
 /// Gives each node a `forecast_desk`.
-class forecast_factory final : public side_read_factory {
+class forecast_factory final : public nodes::side_read_factory {
 public:
-  std::unique_ptr<side_read_worker> start(caf::actor_system& system,
-                                          const whole_store_opener& open_store) const override {
+  std::unique_ptr<nodes::side_read_worker> start(
+    caf::actor_system& system, const nodes::whole_store_opener& open_store) const override {
     return std::make_unique<forecast_desk>(system, open_store);
   }
 };
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -13,7 +13,7 @@
 #include <optional>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -192,4 +192,4 @@ tl::expected<forecast::day_number, phrase> read_known_until(const std::string& f
                                {{"text", excerpt(text)}, {"field", field}})};
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

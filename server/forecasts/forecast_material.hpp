@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// A season that somebody asks about, and the other seasons that are known.
 struct forecast_material {
@@ -50,4 +50,4 @@ tl::expected<forecast::day_number, phrase> read_known_until(const std::string& f
                                                             const std::string& text,
                                                             const forecast::dated_season& season);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

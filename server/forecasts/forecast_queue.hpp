@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// A league's questions that wait for one node, of the plain kind and as many of the others. One
 /// more is refused.
@@ -63,4 +63,4 @@ private:
   std::uint64_t arrivals_ = 0;
 };
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -14,7 +14,7 @@
 
 #include <xxhash.h>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -258,4 +258,4 @@ tl::expected<forecast_material, refusal> read_forecast_material(const league_sou
   return std::move(*material);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -11,7 +11,7 @@
 #include <functional>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Where a league's seasons are read.
 struct league_source {
@@ -29,4 +29,4 @@ tl::expected<forecast_material, refusal> read_forecast_material(const league_sou
                                                                 const std::string& league,
                                                                 const std::string& season);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -2,7 +2,7 @@
 
 #include <spdlog/fmt/fmt.h>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 uint64_t value_of(const history_value& value) {
   return value ? content_hash(0, *value) : 0;
@@ -94,4 +94,4 @@ std::size_t change_stream::state_bytes() const {
   return tracker_.bytes() + ((latest_.size() + sums_.size()) * bytes_per_thing) + own_bytes();
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

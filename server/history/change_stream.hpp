@@ -9,7 +9,7 @@
 #include <string>
 #include <tuple>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// A number that is the same for values that count as the same.
 using value_comparison = std::function<uint64_t(const history_value&)>;
@@ -118,7 +118,7 @@ public:
   using change_stream::change_stream;
 
   void take(const Record& record) final {
-    for (const auto& event : events_in<Event>(record)) {
+    for (const auto& event : nodes::events_in<Event>(record)) {
       begin_event(record);
       take_event(event);
     }
@@ -131,4 +131,4 @@ private:
 /// An estimate of the memory of a map whose values are messages.
 std::size_t bytes_of_values(const std::map<std::string, history_value>& values);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -6,7 +6,7 @@
 
 #include <google/protobuf/util/message_differencer.h>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -87,4 +87,4 @@ void offer_cup_restore(const actors::FixtureManagerState& cup, const SeasonResto
   offer_if_accepted(cup, command, entry);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

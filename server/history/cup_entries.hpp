@@ -5,7 +5,7 @@
 #include "messages/league/administration/undo.hpp"
 #include "server/history/history_entry.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The sentence for a fact whose kind `is_cup_change`, without a full stop.
 phrase cup_sentence(const history_fact& fact);
@@ -19,4 +19,4 @@ void offer_cup_undo(const actors::FixtureManagerState& cup, const history_fact& 
 void offer_cup_restore(const actors::FixtureManagerState& cup, const SeasonRestore& command,
                        history_entry& entry);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

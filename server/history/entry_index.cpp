@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -138,4 +138,4 @@ history_entry entry_index::unpack(const packed_entry& packed) const {
   return entry;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The properties by which entries can be selected without unpacking them.
 struct entry_group {
@@ -61,4 +61,4 @@ private:
   std::size_t bytes_ = 0;
 };
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -16,7 +16,7 @@
 #include <optional>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -160,4 +160,4 @@ std::vector<phrase> field_changes(const history_fact& fact) {
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

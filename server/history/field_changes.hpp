@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// "4 October" of "2026-10-04". Any other text stays as it is.
 phrase spoken_date(const std::string& date);
@@ -19,4 +19,4 @@ phrase spoken_dates(const DateRange& dates);
 /// field's label alone if its value has no short text. Keys, revisions and divisions are left out.
 std::vector<phrase> field_changes(const history_fact& fact);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 bool is_about_one_match(const history_fact& fact) {
   return (is_match_change(fact.kind) && !fact.is_consequence)
@@ -37,4 +37,4 @@ HistoryEntry::Kind kind_of_entry(const history_entry& entry) {
            : HistoryEntry::MATCHES_CHANGED;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

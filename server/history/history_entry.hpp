@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// A match, player, set of rules or whatever else a fact is about. Null for none.
 using history_value = std::shared_ptr<const google::protobuf::Message>;
@@ -115,4 +115,4 @@ const history_fact* leading_fact(const history_entry& entry);
 /// The kind of the fact that the entry's other facts follow from.
 HistoryEntry::Kind kind_of_entry(const history_entry& entry);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

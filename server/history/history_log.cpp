@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -25,7 +25,7 @@ std::vector<std::string> history_log::addresses(const std::string& prefix) {
   std::vector<std::string> out;
   if (failure_)
     return out;
-  auto found = stream_ends(reader_.from_, prefix);
+  auto found = nodes::stream_ends(reader_.from_, prefix);
   if (!found) {
     failure_ = found.error();
     return out;
@@ -48,8 +48,8 @@ uint64_t history_log::last_position(const std::string& address) {
   return at->second;
 }
 
-std::shared_ptr<const stream_fold> history_log::open(const std::string& address,
-                                                     maker make_stream) {
+std::shared_ptr<const nodes::stream_fold> history_log::open(const std::string& address,
+                                                            maker make_stream) {
   if (pinned_)
     if (const auto known = pinned_->find(address); known != pinned_->end())
       return known->second;
@@ -173,4 +173,4 @@ storage::result<history_page> history_reader::read(const history_query& query) {
   return log.finish();
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The memory of one reader's cache. The least recently used streams are replayed when needed.
 inline constexpr std::size_t max_history_cache_bytes = std::size_t{64} << 20;
@@ -75,14 +75,14 @@ public:
   storage::result<history_page> read(const history_query& query);
 
   const storage::store& store() const { return from_; }
-  const stream_folds& cache() const { return folds_; }
+  const nodes::stream_folds& cache() const { return folds_; }
 
 private:
   const storage::store& from_;
-  stream_folds folds_;
+  nodes::stream_folds folds_;
   actors::recent_table<stream_summary> summaries_{max_history_summaries};
 
   friend class history_log;
 };
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <spdlog/fmt/fmt.h>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 history_stream::history_stream(const std::string& address)
   : address_{address},
@@ -51,7 +51,7 @@ void offer_undo(history_entry& entry, uint32_t number, const google::protobuf::M
   const auto space = info.http.find(' ');
   auto path = info.http.substr(space + 1);
   // Fields with default values are written too: the server reads a missing one as "leave it".
-  auto body = nlohmann::json::parse(direct_json(command));
+  auto body = nlohmann::json::parse(nodes::direct_json(command));
   // Unused fields of this release are left out, because an older gateway would refuse them.
   const auto& values = *command.GetReflection();
   for (int i = 0; i < info.descriptor->field_count(); ++i)
@@ -76,4 +76,4 @@ void offer_undo(history_entry& entry, uint32_t number, const google::protobuf::M
   entry.undo.set_body(body.dump());
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -10,11 +10,11 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 class history_log;
 
-class history_stream : public stream_fold {
+class history_stream : public nodes::stream_fold {
 public:
   /// `address` is KIND/OWNER or KIND/OWNER/KEY.
   explicit history_stream(const std::string& address);
@@ -62,4 +62,4 @@ void offer_undo(history_entry& entry, const Message& command) {
   offer_undo(entry, number_of<Message>, command);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -30,7 +30,7 @@
 #include <array>
 #include <cstdlib>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -725,4 +725,4 @@ HistoryEntry describe_entry(const history_entry& entry, const League& league) {
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

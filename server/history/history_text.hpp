@@ -4,7 +4,7 @@
 #include "messages/league/administration/leagues.pb.h"
 #include "server/history/history_entry.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Matches of one entry that are listed; the others are counted.
 inline constexpr int max_listed_history_matches = 12;
@@ -18,4 +18,4 @@ phrase season_fact_sentence(const history_fact& fact);
 /// "and 3 more".
 phrase omitted_matches(std::size_t count);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

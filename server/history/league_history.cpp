@@ -6,15 +6,15 @@
 #include "messages/runtime/text.hpp"
 #include "server/history/history_log.hpp"
 #include "server/history/history_text.hpp"
-#include "server/shared/reads/known_seasons.hpp"
 #include "server/history/undo_tracker.hpp"
+#include "server/shared/reads/known_seasons.hpp"
 #include "touchline/entity.hpp"
 
 #include <algorithm>
 #include <set>
 #include <sstream>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -149,4 +149,4 @@ tl::expected<LeagueHistory, refusal> read_league_history(history_reader& reader,
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

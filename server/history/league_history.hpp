@@ -12,7 +12,7 @@
 #include <functional>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Entries on a page: at most, and when the request does not say.
 inline constexpr std::size_t max_league_history_entries = 200;
@@ -28,4 +28,4 @@ tl::expected<LeagueHistory, refusal> read_league_history(history_reader& reader,
                                                          const HistoryRequest& request,
                                                          const history_scope& scope = {});
 
-} // namespace touchline::nodes
+} // namespace touchline::server

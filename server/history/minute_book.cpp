@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <cstdlib>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -209,4 +209,4 @@ storage::result<minute_page> read_minutes(history_reader& reader, const std::str
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The most entries of one answer.
 inline constexpr std::size_t max_minutes = 1'000;
@@ -64,4 +64,4 @@ struct minute_page {
 storage::result<minute_page> read_minutes(history_reader& reader, const std::string& address,
                                           const minute_filter& wanted);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

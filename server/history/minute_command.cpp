@@ -8,12 +8,12 @@
 
 #include <algorithm>
 
-namespace touchline::shell {
+namespace touchline::server {
 
 namespace {
 
 using nlohmann::json;
-using result = tl::expected<report, std::string>;
+using result = tl::expected<reports::report, std::string>;
 
 constexpr uint64_t usual_minutes = 100;
 
@@ -27,7 +27,7 @@ bool is_address(const std::string& word) {
             });
 }
 
-json minute_json(const nodes::minute& x) {
+json minute_json(const minute& x) {
   json out{{"position", x.position}, {"handled_ms", x.handled_ms}, {"text", x.text}};
   if (!x.by.account().empty())
     out["by"] = x.by.account();
@@ -50,24 +50,24 @@ std::string name_of(const Origin& by) {
 }
 
 /// "sunday" or "sunday/2026-27".
-result show_minutes(session& with, const invocation& how) {
+result show_minutes(shell::session& with, const shell::invocation& how) {
   const auto& word = how.argument(0);
   auto slash = std::min(word.find('/'), word.size());
   auto league = word.substr(0, slash);
   auto season = season_of(with, league, word.substr(std::min(slash + 1, word.size())));
   if (!season)
     return tl::unexpected{season.error()};
-  nodes::minute_filter wanted;
+  minute_filter wanted;
   wanted.match = static_cast<uint32_t>(how.number("--match", 0));
   wanted.team = how.value("--team");
-  wanted.limit = std::clamp<uint64_t>(how.number("--limit", usual_minutes), 1, nodes::max_minutes);
-  nodes::history_reader reader{with.store()};
-  auto minutes = nodes::read_minutes(reader, "fixture-manager/" + league + '/' + *season, wanted);
+  wanted.limit = std::clamp<uint64_t>(how.number("--limit", usual_minutes), 1, max_minutes);
+  history_reader reader{with.store()};
+  auto minutes = read_minutes(reader, "fixture-manager/" + league + '/' + *season, wanted);
   if (!minutes)
     return tl::unexpected{with.explain(minutes.error())};
-  report out{
+  reports::report out{
     json::array(),
-    text_table{
+    reports::text_table{
       {{"When (UTC)", false, 12}, {"Who", false, 8}, {"What", false, 24}, {"Why", false, 12}}, {}}};
   for (auto& x : minutes->minutes) {
     out.data.push_back(minute_json(x));
@@ -78,22 +78,23 @@ result show_minutes(session& with, const invocation& how) {
   return out;
 }
 
-result show_minutes_or_records(session& with, const invocation& how) {
+result show_minutes_or_records(shell::session& with, const shell::invocation& how) {
   if (!is_address(how.argument(0)))
     return show_minutes(with, how);
   if (how.has("--match") || how.has("--team"))
     return tl::unexpected{
       std::string{"--match and --team need a division, as in `history sunday --match 3`."}};
-  return show_history(with, how);
+  return shell::show_history(with, how);
 }
 
 } // namespace
 
-void add_minute_book(command& history) {
+void add_minute_book(shell::command& history) {
   history.options.insert(
-    std::ranges::find(history.options, "--limit", &option::name),
-    {{"--match", "N", word_kind::number, "for a division: show only the match with this number"},
-     {"--team", "TEAM", word_kind::text, "for a division: show only this team"}});
+    std::ranges::find(history.options, "--limit", &shell::option::name),
+    {{"--match", "N", shell::word_kind::number,
+      "for a division: show only the match with this number"},
+     {"--team", "TEAM", shell::word_kind::text, "for a division: show only this team"}});
   history.summary = "Show a division's change history, or an entity's records";
   history.help
     = "Give a division's key for its current season (`history sunday`), add a season for another\n"
@@ -104,4 +105,4 @@ void add_minute_book(command& history) {
   history.run = show_minutes_or_records;
 }
 
-} // namespace touchline::shell
+} // namespace touchline::server

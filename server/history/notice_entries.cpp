@@ -3,7 +3,7 @@
 #include "actors/league/site/site.hpp"
 #include "messages/runtime/seen_revision.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -95,4 +95,4 @@ phrase notice_sentence(const history_fact& fact) {
   return phrase("history.notice-edited", "The notice \"{title}\" was edited", {title});
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -4,7 +4,7 @@
 #include "actors/league/site/site.pb.h"
 #include "server/history/change_stream.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Adds the entry for an event of the site, if it is about a notice. `before` is the state without
 /// that event.
@@ -21,4 +21,4 @@ void offer_notice_undo(history_entry& entry, const history_fact& fact, const std
 /// What such a fact changed.
 phrase notice_sentence(const history_fact& fact);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

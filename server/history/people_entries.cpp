@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -115,4 +115,4 @@ phrase people_sentence(const history_fact& fact) {
                 "{person} and {other} are no longer marked as different people", {person, other});
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -6,7 +6,7 @@
 
 #include <array>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Adds the entry for an event, if it is a decision. `before` is the state without that event.
 void note_people_event(change_stream& stream, const actors::PeopleState& before,
@@ -25,4 +25,4 @@ void offer_people_undo(history_entry& entry, const history_fact& fact, const std
 /// What such a fact changed.
 phrase people_sentence(const history_fact& fact);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -132,4 +132,4 @@ std::optional<std::vector<phrase>> public_news(history_reader& reader, const std
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// An import that has not ended after this time no longer holds back its author's changes.
 inline constexpr int64_t max_import_news_hold_ms = 300'000;
@@ -26,4 +26,4 @@ std::optional<std::vector<phrase>> public_news(history_reader& reader, const std
                                                uint64_t position, const publication& rules,
                                                const news_team_filter& wants);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

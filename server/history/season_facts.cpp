@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -348,4 +348,4 @@ const Fixture* season_follower::match(uint32_t number) const {
            : nullptr;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

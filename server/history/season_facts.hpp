@@ -6,7 +6,7 @@
 
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Follows a season from its first event.
 class season_follower {
@@ -39,4 +39,4 @@ private:
   std::vector<history_fact>* out_ = nullptr;
 };
 
-} // namespace touchline::nodes
+} // namespace touchline::server

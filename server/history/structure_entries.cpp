@@ -13,7 +13,7 @@
 #include <set>
 #include <span>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -488,4 +488,4 @@ void add_schedule_changes(history_log& log) {
   log.open<calendar_stream>(calendar_address(log.query))->add_changes(log);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

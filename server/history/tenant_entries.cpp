@@ -25,7 +25,7 @@
 #include <algorithm>
 #include <cstdlib>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -803,4 +803,4 @@ void include_desk_history(history_log& log, const std::string& division) {
   log.include<desk_stream>(fmt::format("match-desk/{}/{}", division, log.query.season));
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

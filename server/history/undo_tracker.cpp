@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -81,4 +81,4 @@ void undo_tracker::push(const std::shared_ptr<undo_mark>& change) {
   }
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Changes of one thing that can be undone one after the other.
 inline constexpr std::size_t max_undo_depth = 64;
@@ -61,4 +61,4 @@ private:
   std::size_t marks_ = 0;
 };
 
-} // namespace touchline::nodes
+} // namespace touchline::server

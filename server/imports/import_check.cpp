@@ -10,7 +10,7 @@
 #include <map>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -22,7 +22,7 @@ bool is_season_stated(const imported_season& season) {
 constexpr size_t max_part_keys = 256;
 
 /// The keys that begin with `key`, as those of its groups and age groups do.
-tl::expected<std::set<std::string>, refusal> keys_of_parts(league_access& access,
+tl::expected<std::set<std::string>, refusal> keys_of_parts(nodes::league_access& access,
                                                            const std::string& key) {
   const std::string kind = "fixture-manager/";
   if (const auto written = front::wait_for_records_of_kind(access, kind + key + "-*"); !written)
@@ -51,7 +51,7 @@ bool continues(const imported_season& season, stored_seasons& stored) {
          != nullptr;
 }
 
-tl::expected<bool, refusal> is_new_division(league_access& access, const std::string& key) {
+tl::expected<bool, refusal> is_new_division(nodes::league_access& access, const std::string& key) {
   const stored_seasons stored{access, key};
   if (const auto& failure = stored.failure())
     return tl::unexpected{*failure};
@@ -59,7 +59,8 @@ tl::expected<bool, refusal> is_new_division(league_access& access, const std::st
 }
 
 /// Warns if a stated name makes a new division, although the file's own name leads to its matches.
-tl::expected<void, refusal> check_former_division(league_access& access, imported_season& season) {
+tl::expected<void, refusal> check_former_division(nodes::league_access& access,
+                                                  imported_season& season) {
   const auto& key = season.file.former_key;
   stored_seasons stored{access, key};
   const auto is_continued = continues(season, stored);
@@ -76,7 +77,7 @@ tl::expected<void, refusal> check_former_division(league_access& access, importe
 
 /// Asks which part of a division is meant, because a week's file may have only one of the groups
 /// that an earlier file had.
-tl::expected<void, refusal> check_division_parts(league_access& access,
+tl::expected<void, refusal> check_division_parts(nodes::league_access& access,
                                                  const imported_season& season,
                                                  const std::set<std::string>& keys,
                                                  league::interpretation& how) {
@@ -138,7 +139,7 @@ void add_row_remedy(league::finding& found, const league::file_grid& grid) {
 
 } // namespace
 
-tl::expected<void, refusal> keep_former_keys(league_access& access,
+tl::expected<void, refusal> keep_former_keys(nodes::league_access& access,
                                              std::span<imported_season> seasons,
                                              const import_permission& check_permission,
                                              league::interpretation& how) {
@@ -172,7 +173,7 @@ tl::expected<void, refusal> keep_former_keys(league_access& access,
   return {};
 }
 
-tl::expected<void, refusal> check_new_divisions(league_access& access,
+tl::expected<void, refusal> check_new_divisions(nodes::league_access& access,
                                                 std::span<imported_season> seasons,
                                                 const import_permission& check_permission,
                                                 league::interpretation& how) {
@@ -294,4 +295,4 @@ void report_findings(std::vector<league::finding> findings, imported_season& sea
   }
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

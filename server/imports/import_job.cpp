@@ -18,7 +18,7 @@
 #include <map>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -225,7 +225,8 @@ void import_job::choose_targets() {
   }
 }
 
-void import_job::plan(league_access& access, season_importer& importer, imported_season& season) {
+void import_job::plan(nodes::league_access& access, season_importer& importer,
+                      imported_season& season) {
   const auto target = target_of(season.file, season.choice);
   if (!target)
     return;
@@ -265,7 +266,7 @@ void import_job::plan(league_access& access, season_importer& importer, imported
     warn_of_clashes(season, !request_.is_replay, how_);
 }
 
-void import_job::read_divisions(league_access& access) {
+void import_job::read_divisions(nodes::league_access& access) {
   const auto* within = how_.find(league::topic::within);
   const auto& into = request_.choice.league;
   const auto pyramid = within != nullptr ? within->value : std::string{pyramid_of(into)};
@@ -287,7 +288,7 @@ void import_job::read_divisions(league_access& access) {
     read({});
 }
 
-void import_job::move_into_own_league(league_access& access) {
+void import_job::move_into_own_league(nodes::league_access& access) {
   const auto& own = request_.own_league;
   const auto is_elsewhere = [&](const imported_season& x) {
     const auto target = target_of(x.file, x.choice);
@@ -305,7 +306,7 @@ void import_job::move_into_own_league(league_access& access) {
   add_as_new_divisions(*known, seasons_, is_elsewhere, how_);
 }
 
-void import_job::review(league_access& access, season_importer& importer) {
+void import_job::review(nodes::league_access& access, season_importer& importer) {
   const auto find_keys = [&] {
     const auto has_several = std::ranges::any_of(seasons_, [this](auto& x) {
       return !x.file.cup && x.file.league != seasons_.front().file.league;
@@ -380,7 +381,7 @@ bool import_job::has_questions() const {
   });
 }
 
-void import_job::add_preview_clashes(league_access& access) {
+void import_job::add_preview_clashes(nodes::league_access& access) {
   for (auto& x : seasons_)
     if (x.plan.cup)
       warn_of_clashes(x, false, how_);
@@ -388,7 +389,8 @@ void import_job::add_preview_clashes(league_access& access) {
       add_clash_notes(access, x.plan, true);
 }
 
-tl::expected<void, refusal> import_job::import(league_access& access, season_importer& importer) {
+tl::expected<void, refusal> import_job::import(nodes::league_access& access,
+                                               season_importer& importer) {
   std::set<std::string> changed;
   for (auto& x : seasons_) {
     // An earlier season of the file may relegate teams that a later one, or a cup, needs.
@@ -424,4 +426,4 @@ tl::expected<std::vector<played_season>, refusal> import_job::replay(
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

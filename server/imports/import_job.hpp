@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 using import_quota_check
   = std::function<std::optional<refusal>(const std::vector<imported_season>&)>;
@@ -52,17 +52,17 @@ public:
 
   /// Reads the file again if the league remembers something, then plans and checks every season.
   /// Changes nothing. Call it again after `answer`.
-  void review(league_access& access, season_importer& importer);
+  void review(nodes::league_access& access, season_importer& importer);
 
   /// Changes the caller's choice and reads the file again.
   void answer(import_choice choice);
 
   /// Adds notes on double bookings to the plans of a preview. `import` adds its own.
-  void add_preview_clashes(league_access& access);
+  void add_preview_clashes(nodes::league_access& access);
 
   /// Sends the plans that `review` made, and has the league remember the interpretation.
   /// @pre review() was called, !refused() and !has_questions()
-  tl::expected<void, refusal> import(league_access& access, season_importer& importer);
+  tl::expected<void, refusal> import(nodes::league_access& access, season_importer& importer);
 
   /// The same for a replay.
   tl::expected<std::vector<played_season>, refusal> replay(
@@ -86,10 +86,10 @@ private:
   void read(std::vector<league::statement> remembered);
   /// Returns whether the file was read again.
   bool recall(season_client& client);
-  void read_divisions(league_access& access);
+  void read_divisions(nodes::league_access& access);
   void choose_targets();
-  void move_into_own_league(league_access& access);
-  void plan(league_access& access, season_importer& importer, imported_season& season);
+  void move_into_own_league(nodes::league_access& access);
+  void plan(nodes::league_access& access, season_importer& importer, imported_season& season);
   void refuse(refusal why, std::string field = {});
   std::string stored_name() const;
 
@@ -101,4 +101,4 @@ private:
   std::optional<league_divisions> divisions_;
 };
 
-} // namespace touchline::nodes
+} // namespace touchline::server

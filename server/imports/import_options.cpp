@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <array>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -255,4 +255,4 @@ std::string how_to_answer(const league::team_choice& question, bool is_http) {
   return out.insert(out.size() - 1, " for a new team");
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

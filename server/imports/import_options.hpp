@@ -7,7 +7,7 @@
 #include <span>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 struct import_option {
   league::topic about;
@@ -41,4 +41,4 @@ std::string how_to_apply(const std::vector<league::remedy>& remedies, bool is_ht
 std::string how_to_answer(const league::open_question& question, bool is_http);
 std::string how_to_answer(const league::team_choice& question, bool is_http);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -6,7 +6,7 @@
 
 #include <xxhash.h>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 const SeasonImport* known_season::unfinished_import() const {
   if (!imports || imports->imports().empty() || imports->imports().rbegin()->has_rules_after())
@@ -46,4 +46,4 @@ std::string digest_of(std::string_view text) {
   return fmt::format("{:016x}", XXH3_64bits(text.data(), text.size()));
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

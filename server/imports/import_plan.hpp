@@ -24,7 +24,7 @@
 #include <variant>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// What the caller of an import decides.
 struct import_choice {
@@ -181,4 +181,4 @@ inline bool has_same_bytes(const google::protobuf::Message& a, const google::pro
 /// Sixteen hexadecimal digits that depend on every byte of a text.
 std::string digest_of(std::string_view text);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -15,7 +15,7 @@
 #include <map>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -284,4 +284,4 @@ void rewind_decisions(const SeasonRules& exported, bool with_walkovers, league::
   }
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Gives the teams that rules name other keys, and drops what is about a team whose key is empty.
 using key_mapping = std::function<std::string(const std::string&)>;
@@ -45,4 +45,4 @@ tl::expected<FixtureList, phrase> read_exported(const league::season_file& file)
 /// @param with_walkovers false if a withdrawal must wait for a split, which needs its walkovers
 void rewind_decisions(const SeasonRules& exported, bool with_walkovers, league::season_file& file);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -122,4 +122,4 @@ season_update begin_plan(league::season_file& file, const import_target& target,
   return plan;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

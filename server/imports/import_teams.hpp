@@ -3,7 +3,7 @@
 
 #include "server/imports/import_plan.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Where the season of a file goes: the caller's choice, or what follows from the file.
 struct import_target {
@@ -23,4 +23,4 @@ season_update begin_plan(league::season_file& file, const import_target& target,
                          const known_season& known, const import_choice& choice,
                          const std::string& file_name);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -8,7 +8,7 @@
 #include <span>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Why the caller may not import into a division and season, if so.
 using import_permission
@@ -37,4 +37,4 @@ struct planned_file {
   std::span<const imported_season> seasons;
 };
 
-} // namespace touchline::nodes
+} // namespace touchline::server

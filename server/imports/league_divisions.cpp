@@ -5,7 +5,7 @@
 #include "league/files/seasons/round_label.hpp"
 #include "server/imports/rehearsal.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -44,7 +44,8 @@ std::string take_free_key(const League& league, int number, std::vector<std::str
 } // namespace
 
 tl::expected<league_divisions, refusal> read_league_divisions(
-  league_access& access, const std::string& pyramid, const import_permission& check_permission) {
+  nodes::league_access& access, const std::string& pyramid,
+  const import_permission& check_permission) {
   const auto league = read_league(access, pyramid);
   const auto teams = read_team_manager(access, pyramid);
   if (!league || !teams)
@@ -123,4 +124,4 @@ void add_as_new_divisions(const league_divisions& known, std::span<imported_seas
   }
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

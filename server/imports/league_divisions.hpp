@@ -4,7 +4,7 @@
 #include "server/imports/imported_season.hpp"
 #include "server/seasons/league_season.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The competitions of a league that the caller may import into.
 struct league_divisions {
@@ -15,7 +15,8 @@ struct league_divisions {
 
 /// Blocks.
 tl::expected<league_divisions, refusal> read_league_divisions(
-  league_access& access, const std::string& pyramid, const import_permission& check_permission);
+  nodes::league_access& access, const std::string& pyramid,
+  const import_permission& check_permission);
 
 /// Sends each competition without a key of its own to the one that has its name, or most of its
 /// teams. Asks about the others if the caller has named only the league.
@@ -27,4 +28,4 @@ void add_as_new_divisions(const league_divisions& known, std::span<imported_seas
                           const std::function<bool(const imported_season&)>& is_elsewhere,
                           league::interpretation& how);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

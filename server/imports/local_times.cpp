@@ -9,7 +9,7 @@
 #include <chrono>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 bool to_local_times(std::span<league::season_match> matches, std::string_view time_zone) {
   using namespace std::chrono;
@@ -43,4 +43,4 @@ bool to_local_times(std::span<league::season_match> matches, std::string_view ti
   return is_complete && zones.size() <= 1;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -6,7 +6,7 @@
 #include <span>
 #include <string_view>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Converts the dates and times that have an offset or a time zone to the season's `time_zone`.
 /// If the season has none, times that are all in one zone stay as they are, and a time with both an
@@ -14,4 +14,4 @@ namespace touchline::nodes {
 /// @returns false if any time needed converting but could not be converted
 bool to_local_times(std::span<league::season_match> matches, std::string_view time_zone);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -2,7 +2,7 @@
 
 #include "messages/league/matches/match_rules.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -99,4 +99,4 @@ MatchSlot listed_slot(const Fixture& match) {
   return match.has_listed_slot() ? match.listed_slot() : last_slot(match);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

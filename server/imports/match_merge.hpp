@@ -4,7 +4,7 @@
 #include "league/files/season_match.hpp"
 #include "messages/league/values.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Which version wins where both have changed a field.
 enum class merge_winner : uint8_t { stored, wanted };
@@ -46,4 +46,4 @@ MatchSlot last_slot(const Fixture& match);
 /// Where the fixture list had a match before it was rearranged.
 MatchSlot listed_slot(const Fixture& match);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

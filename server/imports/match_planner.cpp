@@ -12,7 +12,7 @@
 
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -315,4 +315,4 @@ void match_planner::add(const match_update& update) {
     *plan_.record.add_said() = x.said;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -6,7 +6,7 @@
 
 #include <map>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// How a stored match may change.
 struct merge_terms {
@@ -74,4 +74,4 @@ league::season_match with_sides_of(league::season_match row, const std::string& 
 /// A row's reason, unless no command would take it.
 std::string reason_of_row(const league::season_match& row);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

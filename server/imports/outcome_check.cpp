@@ -15,7 +15,7 @@
 #include "server/imports/title_check.hpp"
 #include "server/imports/unused_column_check.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -329,4 +329,4 @@ std::vector<league::statement> skip_partial_cups(const planned_file& file) {
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -3,7 +3,7 @@
 
 #include "server/imports/imported_season.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// What the planned import does not store, or adds to what the file says.
 std::vector<league::finding> check_outcome(const planned_file& file);
@@ -11,4 +11,4 @@ std::vector<league::finding> check_outcome(const planned_file& file);
 /// Statements that leave out the new cups of which the file has only a few ties.
 std::vector<league::statement> skip_partial_cups(const planned_file& file);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -13,7 +13,7 @@
 #include <span>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -350,4 +350,4 @@ tl::expected<void, refusal> send_plan(season_update& plan, const sending_tools& 
   return plan_sender{plan, tools}.send();
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -2,18 +2,18 @@
 #pragma once
 
 #include "server/imports/import_plan.hpp"
+#include "server/shared/reads/season_client.hpp"
 #include "server/shared/terminal/pace.hpp"
 #include "server/shared/terminal/progress.hpp"
-#include "server/shared/reads/season_client.hpp"
 
 #include <functional>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 struct sending_tools {
   season_client& client;
-  nodes::pace& pace;
+  pace& pace;
   progress& display;
   /// May be empty. Once it returns true, no more results are sent.
   std::function<bool()> stop;
@@ -28,4 +28,4 @@ tl::expected<known_season, refusal> read_known_season(season_client& client,
 /// what happened, including the single commands that were refused.
 tl::expected<void, refusal> send_plan(season_update& plan, const sending_tools& tools);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

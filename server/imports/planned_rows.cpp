@@ -7,7 +7,7 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "server/imports/match_merge.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -92,4 +92,4 @@ void leave_out_row(const league::season_match& match, league::import_code code, 
   fault.message = league::in_file(plan.record.file(), fault.place, why);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

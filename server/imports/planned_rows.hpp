@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The keys of a home and an away team.
 using team_keys = std::pair<std::string, std::string>;
@@ -42,4 +42,4 @@ private:
 void leave_out_row(const league::season_match& match, league::import_code code, const phrase& why,
                    season_update& plan);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

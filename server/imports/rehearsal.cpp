@@ -10,29 +10,29 @@
 
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
 template <class State>
-tl::expected<State, refusal> state_at(league_access& access, const std::string& address) {
+tl::expected<State, refusal> state_at(nodes::league_access& access, const std::string& address) {
   if (const auto written = front::wait_for_records(access, address); !written)
     return tl::unexpected{written.error()};
   if (const auto last = access.store().last_position(address); last && *last == 0)
     return State{};
-  return read_state_of<State>(access.store(), address).map_error([](const auto&) {
+  return nodes::read_state_of<State>(access.store(), address).map_error([](const auto&) {
     return refusal{UNAVAILABLE, league_unreadable()};
   });
 }
 
 } // namespace
 
-tl::expected<actors::TeamManagerState, refusal> read_team_manager(league_access& access,
+tl::expected<actors::TeamManagerState, refusal> read_team_manager(nodes::league_access& access,
                                                                   const std::string& pyramid) {
   return state_at<actors::TeamManagerState>(access, "team-manager/" + pyramid);
 }
 
-tl::expected<actors::FixtureManagerState, refusal> read_season_state(league_access& access,
+tl::expected<actors::FixtureManagerState, refusal> read_season_state(nodes::league_access& access,
                                                                      const std::string& league,
                                                                      const std::string& season) {
   return state_at<actors::FixtureManagerState>(access, "fixture-manager/" + league + '/' + season)
@@ -90,4 +90,4 @@ std::optional<refusal> rehearse_teams(const season_update& plan,
   return std::nullopt;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -6,12 +6,12 @@
 #include "nodes/access/league_access.hpp"
 #include "server/imports/import_plan.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The state of a league's teams, and that of a season. Empty if there is none. Both block.
-tl::expected<actors::TeamManagerState, refusal> read_team_manager(league_access& access,
+tl::expected<actors::TeamManagerState, refusal> read_team_manager(nodes::league_access& access,
                                                                   const std::string& pyramid);
-tl::expected<actors::FixtureManagerState, refusal> read_season_state(league_access& access,
+tl::expected<actors::FixtureManagerState, refusal> read_season_state(nodes::league_access& access,
                                                                      const std::string& league,
                                                                      const std::string& season);
 
@@ -24,4 +24,4 @@ std::optional<refusal> rehearse_opening(const season_update& plan,
 std::optional<refusal> rehearse_teams(const season_update& plan,
                                       const actors::TeamManagerState& league);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

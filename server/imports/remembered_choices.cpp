@@ -8,7 +8,7 @@
 
 #include <xxhash.h>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -135,4 +135,4 @@ tl::expected<void, refusal> remember_choices(season_client& client, const std::s
   return client.finish();
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

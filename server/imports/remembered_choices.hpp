@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 struct remembered_choices {
   std::vector<league::statement> statements;
@@ -33,4 +33,4 @@ tl::expected<remembered_choices, refusal> recall_choices(season_client& client,
 tl::expected<void, refusal> remember_choices(season_client& client, const std::string& league,
                                              const league::interpretation& how, bool forget);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

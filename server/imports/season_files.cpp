@@ -5,7 +5,7 @@
 #include <fstream>
 #include <iterator>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 tl::expected<std::string, std::string> read_season_bytes(const std::filesystem::path& file) {
   auto name = file.string();
@@ -42,4 +42,4 @@ tl::expected<league::file_contents, std::string> read_season_file(
   return std::move(*contents);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

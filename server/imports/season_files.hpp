@@ -8,7 +8,7 @@
 #include <filesystem>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The file's content, or why it cannot be read: it does not exist, or is too large.
 tl::expected<std::string, std::string> read_season_bytes(const std::filesystem::path& file);
@@ -17,4 +17,4 @@ tl::expected<std::string, std::string> read_season_bytes(const std::filesystem::
 tl::expected<league::file_contents, std::string> read_season_file(
   const std::filesystem::path& file, const league::reading_choice& choice);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

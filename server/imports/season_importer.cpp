@@ -15,7 +15,7 @@
 #include <set>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -52,7 +52,7 @@ std::string key_for_cup(const League& league, const std::string& pyramid, const 
 }
 
 /// Gives a cup its league's teams and time zone, and a key of its own if it has a division's.
-tl::expected<known_season, refusal> place_cup(league_access& access, season_client& client,
+tl::expected<known_season, refusal> place_cup(nodes::league_access& access, season_client& client,
                                               const league::season_file& file,
                                               import_target& target,
                                               tl::expected<known_season, refusal> known) {
@@ -81,7 +81,7 @@ tl::expected<known_season, refusal> place_cup(league_access& access, season_clie
 
 } // namespace
 
-season_importer::season_importer(league_access& access, double per_second, progress& display,
+season_importer::season_importer(nodes::league_access& access, double per_second, progress& display,
                                  std::function<bool()> stop)
   : access_{access},
     client_{access},
@@ -193,4 +193,4 @@ tl::expected<update_report, refusal> season_importer::undo(const std::string& le
   return std::move(plan->report);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

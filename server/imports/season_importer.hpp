@@ -10,7 +10,7 @@
 #include <functional>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Imports seasons into a league system, one after the other. What was recorded before, in this
 /// process or an earlier one, is found and not said again: an import that was interrupted goes on
@@ -19,7 +19,7 @@ class season_importer {
 public:
   /// `per_second`: results per second at most; 0 for as fast as it goes. Once `stop` says so no
   /// more are sent, and the import ends with UNAVAILABLE.
-  season_importer(league_access& access, double per_second, progress& display,
+  season_importer(nodes::league_access& access, double per_second, progress& display,
                   std::function<bool()> stop = {});
 
   /// Records say from now on that this one sent what follows.
@@ -52,11 +52,11 @@ public:
                                             const std::string& import);
 
 private:
-  league_access& access_;
+  nodes::league_access& access_;
   season_client client_;
   pace pace_;
   progress& display_;
   std::function<bool()> stop_;
 };
 
-} // namespace touchline::nodes
+} // namespace touchline::server

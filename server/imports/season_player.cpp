@@ -1,6 +1,6 @@
 #include "server/imports/season_player.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 tl::expected<void, refusal> prepare_league(season_client& client, const std::string& scope,
                                            const season_plan& plan) {
@@ -36,4 +36,4 @@ tl::expected<played_season, refusal> with_table(season_client& client, const sea
   return played;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

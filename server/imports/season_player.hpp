@@ -5,7 +5,7 @@
 #include "server/imports/plan_sender.hpp"
 #include "server/seasons/season_plan.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// How a season was played.
 struct played_season {
@@ -29,4 +29,4 @@ tl::expected<void, refusal> prepare_league(season_client& client, const std::str
 tl::expected<played_season, refusal> with_table(season_client& client, const season_update& plan,
                                                 played_season played);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

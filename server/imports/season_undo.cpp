@@ -18,7 +18,7 @@
 #include <map>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -340,4 +340,4 @@ tl::expected<season_update, refusal> plan_undo(actors::FixtureManagerState seaso
   return undo_planner{std::move(season), import}.plan();
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

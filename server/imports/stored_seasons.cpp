@@ -3,18 +3,18 @@
 #include "actors/league/season_rules.hpp"
 #include "league/files/season_label.hpp"
 #include "nodes/front/client/written_records.hpp"
-#include "server/shared/reads/known_seasons.hpp"
 #include "server/imports/import_teams.hpp"
 #include "server/imports/local_times.hpp"
 #include "server/imports/planned_rows.hpp"
 #include "server/shared/formats/schedule_phrases.hpp"
+#include "server/shared/reads/known_seasons.hpp"
 
 #include <algorithm>
 #include <cstdlib>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
-stored_seasons::stored_seasons(league_access& access, std::string league)
+stored_seasons::stored_seasons(nodes::league_access& access, std::string league)
   : store_{access.store()},
     league_{std::move(league)},
     reads_{access} {
@@ -89,4 +89,4 @@ std::vector<league::plain_match> stored_seasons::matches_of(const league::season
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

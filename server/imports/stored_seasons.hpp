@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Seasons that a file is compared with: those nearest to it in time.
 inline constexpr size_t max_compared_seasons = 6;
@@ -16,7 +16,7 @@ inline constexpr size_t max_compared_seasons = 6;
 /// Reads one division or cup, and no other. After a failure, it appears to have no seasons.
 class stored_seasons {
 public:
-  stored_seasons(league_access& access, std::string league);
+  stored_seasons(nodes::league_access& access, std::string league);
 
   const std::optional<refusal>& failure() const { return failure_ ? failure_ : reads_.failure(); }
 
@@ -49,4 +49,4 @@ private:
   std::optional<refusal> failure_;
 };
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -10,7 +10,7 @@
 #include <map>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -204,4 +204,4 @@ std::vector<league::finding> check_titles(std::span<const grid_outcome> grid,
   return found;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -3,10 +3,10 @@
 
 #include "server/imports/reports/row_account.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Asks about titles that seem to divide one table's matches, and lists the texts that are ignored.
 std::vector<league::finding> check_titles(std::span<const grid_outcome> grid,
                                           const league::interpretation& how);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -8,7 +8,7 @@
 #include "league/files/tables/written_score.hpp"
 #include "league/names/listed_words.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -266,4 +266,4 @@ void unused_column_checker::check_unused_columns() {
   }
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

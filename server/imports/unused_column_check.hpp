@@ -2,7 +2,7 @@
 
 #include "server/imports/reports/row_account.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The label of a remedy that imports a `score`, a `new_date` or a `new_time`.
 phrase use_values_label(const char* field);
@@ -51,4 +51,4 @@ private:
   void check_dividing_column(size_t place);
 };
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -16,7 +16,7 @@
 
 #include <algorithm>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -30,18 +30,18 @@ bool administers_all(const Grant& who, const std::vector<std::string>& keys) {
   });
 }
 
-http_response league_file_response(nodes::league_access& access, const std::string& key,
-                                   const exchange& x) {
+front::http_response league_file_response(nodes::league_access& access, const std::string& key,
+                                          const front::exchange& x) {
   const auto keys = nodes::tenants_to_download(access, key);
   if (!keys)
-    return response_of(problem_of(keys.error()));
+    return front::response_of(front::problem_of(keys.error()));
   if (!administers_all(*x.holder, *keys))
-    return response_of(administrators_only());
+    return front::response_of(administrators_only());
   auto file = nodes::download_tenants(access, *keys);
   if (!file)
-    return response_of(problem_of(file.error()));
+    return front::response_of(front::problem_of(file.error()));
   spdlog::info("account {} downloaded the league {}", x.holder->account(), keys->front());
-  http_response out;
+  front::http_response out;
   out.body = std::move(*file);
   out.is_large = true;
   out.set("Content-Type", league_file_type);
@@ -50,20 +50,21 @@ http_response league_file_response(nodes::league_access& access, const std::stri
   return out;
 }
 
-void serve_league_download(league_services& services, const shared_exchange& x) {
+void serve_league_download(league_services& services, const front::shared_exchange& x) {
   const std::string key{pyramid_of(x->path.field("league"))};
   if (auto why = check_key(field_names::league_key, key))
-    return x->refuse(wrong(INVALID_ARGUMENT, *why, "league"));
+    return x->refuse(front::wrong(INVALID_ARGUMENT, *why, "league"));
   if (!administers_all(*x->holder, {key}))
     return x->refuse(administrators_only());
-  run_on(services.league_moves, x,
-         std::bind_front(league_file_response, std::ref(services.base.access), key));
+  front::run_on(services.league_moves, x,
+                std::bind_front(league_file_response, std::ref(services.base.access), key));
 }
 
-http_response league_load_response(league_services& services, bool replace, const exchange& x) {
+front::http_response league_load_response(league_services& services, bool replace,
+                                          const front::exchange& x) {
   const auto file = nodes::tenant_file::open(x.request.body);
   if (!file)
-    return response_of(problem_of(file.error()));
+    return front::response_of(front::problem_of(file.error()));
   const auto loaded = nodes::check_tenant_file(*file, nodes::file_source::anybody)
                         .and_then([&](const nodes::checked_entities& checked) {
                           return nodes::load_tenant_file(
@@ -71,40 +72,40 @@ http_response league_load_response(league_services& services, bool replace, cons
                             {replace, x.sender(), [&] { return services.is_closing.load(); }});
                         });
   if (!loaded)
-    return response_of(problem_of(loaded.error()));
+    return front::response_of(front::problem_of(loaded.error()));
   spdlog::info("account {} loaded the league {}", x.holder->account(), file->tenants().front());
   for (const auto& key : file->tenants())
     services.rules.forget(key);
-  return json_response({{"pyramid", file->tenants().front()},
-                        {"keys", file->tenants()},
-                        {"entities", file->entities().size()},
-                        {"records", file->records()},
-                        {"saved_ms", file->head().time_ms()}});
+  return front::json_response({{"pyramid", file->tenants().front()},
+                               {"keys", file->tenants()},
+                               {"entities", file->entities().size()},
+                               {"records", file->records()},
+                               {"saved_ms", file->head().time_ms()}});
 }
 
-void serve_league_load(league_services& services, const shared_exchange& x) {
+void serve_league_load(league_services& services, const front::shared_exchange& x) {
   auto query = x->request.query;
-  const auto replace = take_parameter(query, "replace");
+  const auto replace = front::take_parameter(query, "replace");
   if (!query.empty() || (!replace.empty() && replace != "true" && replace != "false"))
-    return x->refuse(
-      wrong(INVALID_ARGUMENT, "The only parameter is replace, which is true or false.", "replace"));
+    return x->refuse(front::wrong(
+      INVALID_ARGUMENT, "The only parameter is replace, which is true or false.", "replace"));
   const auto role = x->holder->role();
   // The key of an account's own league is in use, at least by that account.
   if ((role != OPERATOR && role != LEAGUE_ADMINISTRATOR)
       || !tenant_of_account(x->holder->account()).empty())
-    return x->refuse(wrong(FORBIDDEN, phrase("load.not-permitted",
-                                             "Only an account that can create leagues on this "
-                                             "server can load one. Ask a server administrator.")));
+    return x->refuse(front::wrong(
+      FORBIDDEN, phrase("load.not-permitted", "Only an account that can create leagues on this "
+                                              "server can load one. Ask a server administrator.")));
   if (role != OPERATOR && replace == "true")
     return x->refuse(
-      wrong(FORBIDDEN, phrase("load.replace-needs-operator",
-                              "Only a server administrator can replace a league's data.")));
-  run_on(services.league_moves, x,
-         std::bind_front(league_load_response, std::ref(services), replace == "true"));
+      front::wrong(FORBIDDEN, phrase("load.replace-needs-operator",
+                                     "Only a server administrator can replace a league's data.")));
+  front::run_on(services.league_moves, x,
+                std::bind_front(league_load_response, std::ref(services), replace == "true"));
 }
 
 nlohmann::json loaded_league_schema() {
-  namespace schema = json_schema;
+  namespace schema = front::json_schema;
   auto keys = schema::list_of(schema::text());
   keys["description"] = "The keys of the league and of the leagues that have joined it.";
   return schema::object_of(
@@ -117,18 +118,18 @@ nlohmann::json loaded_league_schema() {
 
 } // namespace
 
-void add_league_data_routes(route_list& routes, league_services& services) {
+void add_league_data_routes(front::route_list& routes, league_services& services) {
   routes.add(
     {"GET", "/v1/leagues/{league}/data", "league.download", permission::signed_in,
      std::bind_front(serve_league_download, std::ref(services)),
-     route_description{.summary = "Download all data of a league as one file",
-                       .parameters
-                       = {{"league", "path", "The key of the league or of one of its divisions"}},
-                       .content_type = league_file_type}});
+     front::route_description{
+       .summary = "Download all data of a league as one file",
+       .parameters = {{"league", "path", "The key of the league or of one of its divisions"}},
+       .content_type = league_file_type}});
   auto& load = routes.add(
     {"POST", "/v1/league-data", "league.load", permission::signed_in,
      std::bind_front(serve_league_load, std::ref(services)),
-     route_description{
+     front::route_description{
        .summary = "Load a league from a file that was downloaded from this or another server",
        .parameters = {{"replace", "query",
                        "Set to true to replace a league with the same key. Operators only."}},
@@ -138,17 +139,17 @@ void add_league_data_routes(route_list& routes, league_services& services) {
 }
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
-void refuse_reads_during_load(route_list& routes, league_services& services) {
+void refuse_reads_during_load(front::route_list& routes, league_services& services) {
   for (auto& route : routes.all) {
     const auto* parameter = route.path.starts_with("/v1/leagues/{league}")     ? "league"
                             : route.path.starts_with("/v1/pyramids/{pyramid}") ? "pyramid"
                                                                                : nullptr;
     if (!parameter || route.method != "GET")
       continue;
-    route.handle = [&services, parameter, handle = route.handle](const shared_exchange& x) {
+    route.handle = [&services, parameter, handle = route.handle](const front::shared_exchange& x) {
       services.sources_for(*x).published.find_league(
         std::string{pyramid_of(x->path.field(parameter))},
-        [x, handle](const tl::expected<publication, problem>& shown) {
+        [x, handle](const tl::expected<publication, front::problem>& shown) {
           if (!shown && shown.error().code == CONFLICT)
             return x->refuse(shown.error());
           handle(x);
@@ -158,4 +159,4 @@ void refuse_reads_during_load(route_list& routes, league_services& services) {
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
-} // namespace touchline::front
+} // namespace touchline::server

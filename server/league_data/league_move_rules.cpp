@@ -138,7 +138,7 @@ public:
 
   tl::expected<std::vector<std::string>, std::string> problems(
     const storage::store& from) const override {
-    return nodes::audit_store(from).map([](const auto& audit) {
+    return server::audit_store(from).map([](const auto& audit) {
       std::vector<std::string> out;
       for (const auto& pyramid : audit)
         for (const auto& problem : pyramid.problems)

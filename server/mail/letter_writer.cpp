@@ -3,12 +3,12 @@
 #include "actors/league/league_accounts/account_mail.hpp"
 #include "messages/league/pyramid.hpp"
 #include "nodes/security/authentication.hpp"
-#include "server/shared/formats/email_language.hpp"
 #include "server/mail/fixture_sections.hpp"
-#include "server/shared/email/header_text.hpp"
 #include "server/mail/item_sections.hpp"
-#include "server/shared/email/league_sender.hpp"
 #include "server/mail/subscription_key.hpp"
+#include "server/shared/email/header_text.hpp"
+#include "server/shared/email/league_sender.hpp"
+#include "server/shared/formats/email_language.hpp"
 
 #include <algorithm>
 #include <utility>

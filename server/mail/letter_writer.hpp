@@ -5,9 +5,9 @@
 #include "messages/league/administration/mail.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "server/mail/email_section.hpp"
+#include "server/mail/security_notice.hpp"
 #include "server/shared/email/league_news.hpp"
 #include "server/shared/email/letter.hpp"
-#include "server/mail/security_notice.hpp"
 #include "server/shared/settings/mail_settings.hpp"
 
 #include <tl/expected.hpp>
@@ -28,7 +28,7 @@ using security_reader
 class letter_writer {
 public:
   letter_writer(league_news& news, const nodes::identity_key& key,
-                const nodes::mail_settings& settings, security_reader read_change)
+                const server::mail_settings& settings, security_reader read_change)
     : news_{news},
       key_{key},
       settings_{settings},
@@ -58,7 +58,7 @@ private:
 
   league_news& news_;
   const nodes::identity_key& key_;
-  const nodes::mail_settings& settings_;
+  const server::mail_settings& settings_;
   security_reader read_change_;
 };
 

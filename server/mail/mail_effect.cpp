@@ -43,7 +43,7 @@ enum class mail_allowance : uint8_t {
 
 class mail_turn {
 public:
-  mail_turn(const nodes::task_host& host, const nodes::mail_settings& settings,
+  mail_turn(const nodes::task_host& host, const server::mail_settings& settings,
             const mail_metrics& metrics, const nodes::identity_key& key, const std::string& pyramid,
             std::stop_token stop)
     : host_{host},
@@ -229,7 +229,7 @@ private:
   const nodes::task_host& host_;
   const std::string& pyramid_;
   const actors::router& routes_;
-  const nodes::mail_settings& settings_;
+  const server::mail_settings& settings_;
   const mail_metrics& metrics_;
   const actors::clock& time_;
   const std::stop_token stop_;
@@ -245,7 +245,7 @@ private:
 } // namespace
 
 tl::expected<void, refusal> send_due_emails(const nodes::task_host& host,
-                                            const nodes::mail_settings& settings,
+                                            const server::mail_settings& settings,
                                             const LeagueQuotas& quotas, const mail_metrics& metrics,
                                             const std::string& pyramid,
                                             const std::stop_token& stop) {

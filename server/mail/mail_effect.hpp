@@ -19,7 +19,7 @@ inline constexpr int64_t mail_turn_ms = 5'000;
 /// Sends a league's due emails for one turn. Fails if the mail server or the queue does. The rate
 /// limit holds only if one call runs at a time.
 tl::expected<void, refusal> send_due_emails(const nodes::task_host& host,
-                                            const nodes::mail_settings& settings,
+                                            const server::mail_settings& settings,
                                             const LeagueQuotas& quotas, const mail_metrics& metrics,
                                             const std::string& pyramid,
                                             const std::stop_token& stop);

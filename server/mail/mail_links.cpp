@@ -5,29 +5,29 @@
 #include "messages/runtime/accounts.hpp"
 #include "nodes/front/http/problem.hpp"
 #include "nodes/security/password.hpp"
-#include "server/shared/formats/email_language.hpp"
 #include "server/mail/subscription_key.hpp"
+#include "server/shared/formats/email_language.hpp"
 #include "server/shared/formats/html.hpp"
 
 #include <algorithm>
 #include <string_view>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
 constexpr size_t command_id_bytes = 16;
 
 /// The browser's preferred language, for a page that is about no known account.
-const mail::email_language& browser_language(const http_request& request) {
+const mail::email_language& browser_language(const front::http_request& request) {
   return mail::language_tagged(request.header("accept-language").substr(0, 2));
 }
 
-http_response page(unsigned status, const mail::email_language& language, const phrase& sentence,
-                   const std::string& form = {}) {
+front::http_response page(unsigned status, const mail::email_language& language,
+                          const phrase& sentence, const std::string& form = {}) {
   const auto title = language.text_of(phrase("email.page-title", "Email preferences"));
   const auto note = language.translation_note();
-  http_response out;
+  front::http_response out;
   out.status = status;
   out.body = "<!DOCTYPE html>\n<html lang=\"" + language.tag
              + "\"><head><meta charset=\"utf-8\">"
@@ -43,8 +43,8 @@ http_response page(unsigned status, const mail::email_language& language, const 
   return out;
 }
 
-http_response page_about(const mail::subscription& what, const std::string& name, bool is_off,
-                         const mail::email_language& language) {
+front::http_response page_about(const mail::subscription& what, const std::string& name,
+                                bool is_off, const mail::email_language& language) {
   const phrase_parameter account{"account", name.empty() ? what.account : name};
   const phrase_parameter emails{"emails", mail::words_of(what.kind)};
   constexpr unsigned ok = 200;
@@ -61,7 +61,7 @@ http_response page_about(const mail::subscription& what, const std::string& name
                 + "</button></form>\n");
 }
 
-answer ask_about(const mail::subscription& what, const http_request& request,
+answer ask_about(const mail::subscription& what, const front::http_request& request,
                  actors::client& client) {
   const auto id = nodes::random_hex(command_id_bytes);
   if (request.method != "POST") {
@@ -80,8 +80,8 @@ answer ask_about(const mail::subscription& what, const http_request& request,
 
 } // namespace
 
-http_response answer_mail_link(const http_request& request, const std::string& text,
-                               const nodes::identity_key& key, actors::client& client) {
+front::http_response answer_mail_link(const front::http_request& request, const std::string& text,
+                                      const nodes::identity_key& key, actors::client& client) {
   constexpr unsigned not_found = 404;
   const auto what = mail::read_subscription(key, text);
   if (!what)
@@ -104,7 +104,7 @@ http_response answer_mail_link(const http_request& request, const std::string& t
       phrase("email.no-account", "This account no longer exists, so it receives no emails."));
   if (!reply.ok() || !now.ParseFromString(reply.body))
     return page(
-      http_status(reply.ok() ? DAMAGED : reply.code), browser_language(request),
+      front::http_status(reply.ok() ? DAMAGED : reply.code), browser_language(request),
       phrase(
         "email.page-unavailable",
         "The server cannot update your email preferences at the moment. Try again in a minute."));
@@ -113,8 +113,8 @@ http_response answer_mail_link(const http_request& request, const std::string& t
   return page_about(*what, now.name(), is_off, mail::language_tagged(now.language()));
 }
 
-http_response letter_is_on_its_way() {
-  http_response out;
+front::http_response letter_is_on_its_way() {
+  front::http_response out;
   out.body = "If that account exists and has an email address, a link to reset its password is on "
              "its way. If no email arrives, ask a league administrator for help.\n";
   out.set("Content-Type", "text/plain; charset=utf-8");
@@ -122,4 +122,4 @@ http_response letter_is_on_its_way() {
   return out;
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

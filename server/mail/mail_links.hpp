@@ -8,15 +8,15 @@
 
 #include <string>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// Answers /v1/mail/{key} with a page that needs no script. GET changes nothing: programs look at
 /// links before people do. POST turns the letters off, as mail programs do by themselves (RFC
 /// 8058), or with `on=1` on again. Waits for the identity context.
-http_response answer_mail_link(const http_request& request, const std::string& text,
-                               const nodes::identity_key& key, actors::client& client);
+front::http_response answer_mail_link(const front::http_request& request, const std::string& text,
+                                      const nodes::identity_key& key, actors::client& client);
 
 /// What everybody is answered who asks for a letter about a lost password.
-http_response letter_is_on_its_way();
+front::http_response letter_is_on_its_way();
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -11,7 +11,7 @@
 
 #include <array>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -20,24 +20,24 @@ constexpr uint32_t letters_at_once = 5;
 /// Counts minutes where a rate limiter counts seconds.
 constexpr int64_t letter_slowness = 60;
 
-constexpr std::array lost_password_fields{
-  credential_field{"user", "string", true, "An email address or a user name, in any letter case"}};
+constexpr std::array lost_password_fields{front::credential_field{
+  "user", "string", true, "An email address or a user name, in any letter case"}};
 
 /// Gives the same answer whether or not there is an account.
 class password_resets {
 public:
-  explicit password_resets(gateway& services) : services_{services}, directory_{services} {}
+  explicit password_resets(front::gateway& services) : services_{services}, directory_{services} {}
 
-  void serve(const shared_exchange& x, const std::string& user) {
+  void serve(const front::shared_exchange& x, const std::string& user) {
     if (!admit(*x))
       return;
-    if (is_email_address(user))
+    if (front::is_email_address(user))
       return reset_by_email(x, user);
-    send(*x, typed_user_name(user), [x](const answer& reply, int64_t retry_after_ms) {
+    send(*x, front::typed_user_name(user), [x](const answer& reply, int64_t retry_after_ms) {
       // NOT_FOUND would reveal that the account once existed.
       if (reply.ok() || reply.code == NOT_FOUND)
         return x->respond(letter_is_on_its_way());
-      auto why = problem_of({reply.code, reply.text});
+      auto why = front::problem_of({reply.code, reply.text});
       why.retry_after_ms = retry_after_ms;
       x->refuse(why);
     });
@@ -45,12 +45,13 @@ public:
 
 private:
   /// Counts the request for its network. Beyond the limit, refuses it and returns false.
-  bool admit(exchange& x) {
-    const auto wait_ms
-      = limiter_.take(own_network(x.request.peer), services_.time.steady_ms() / letter_slowness);
+  bool admit(front::exchange& x) {
+    const auto wait_ms = limiter_.take(front::own_network(x.request.peer),
+                                       services_.time.steady_ms() / letter_slowness);
     if (wait_ms == 0)
       return true;
-    auto why = wrong(OVERLOADED, phrase("email.too-many-resets",
+    auto why
+      = front::wrong(OVERLOADED, phrase("email.too-many-resets",
                                         "Too many password resets were requested from your "
                                         "network. Check your inbox, or try again in a minute."));
     why.retry_after_ms = wait_ms * letter_slowness;
@@ -59,7 +60,7 @@ private:
   }
 
   /// Responds first, because waiting for the accounts would reveal that there are some.
-  void reset_by_email(const shared_exchange& x, const std::string& address) {
+  void reset_by_email(const front::shared_exchange& x, const std::string& address) {
     directory_.find(x, address, [this, x](const std::vector<AccountDetails>& accounts) {
       const auto client = services_.client_for(x->sender());
       x->respond(letter_is_on_its_way());
@@ -74,7 +75,7 @@ private:
   }
 
   template <class Callback>
-  void send(const exchange& x, const std::string& account, Callback done) {
+  void send(const front::exchange& x, const std::string& account, Callback done) {
     auto lost = std::make_shared<AccountLosePassword>();
     lost->set_account(account);
     services_.client.ask(reset_id(), *catalogue_data::find(number_of<AccountLosePassword>), lost,
@@ -86,60 +87,62 @@ private:
     return nodes::random_hex(id_bytes);
   }
 
-  gateway& services_;
-  rate_limiter limiter_{rate_options{1, letters_at_once}};
-  email_directory directory_;
+  front::gateway& services_;
+  front::rate_limiter limiter_{front::rate_options{1, letters_at_once}};
+  front::email_directory directory_;
 };
 
-void add_password_reset_routes(route_list& routes, gateway& services) {
+void add_password_reset_routes(front::route_list& routes, front::gateway& services) {
   const auto resets = std::make_shared<password_resets>(services);
-  auto by_name = [resets](const shared_exchange& x) {
+  auto by_name = [resets](const front::shared_exchange& x) {
     const auto account = x->path.field("account");
-    if (is_email_address(account))
-      return x->refuse(email_address_in_url("POST /v1/lost-password"));
+    if (front::is_email_address(account))
+      return x->refuse(front::email_address_in_url("POST /v1/lost-password"));
     resets->serve(x, account);
   };
   routes.add(
     {"POST", "/v1/accounts/{account}/lost-password", "password.lost", permission::anyone, by_name,
-     route_description{.summary = "Send a password reset email to the holder of an account",
-                       .parameters = {{"account", "path", "The account's name"}},
-                       .content_type = "text/plain"}});
+     front::route_description{.summary = "Send a password reset email to the holder of an account",
+                              .parameters = {{"account", "path", "The account's name"}},
+                              .content_type = "text/plain"}});
 
-  auto by_user = [resets](const shared_exchange& x) {
-    const auto body = read_credentials(lost_password_fields, x->request);
+  auto by_user = [resets](const front::shared_exchange& x) {
+    const auto body = front::read_credentials(lost_password_fields, x->request);
     if (!body)
       return x->refuse(body.error());
     resets->serve(x, body->at("user").get<std::string>());
   };
-  routes.add(
-    {"POST", "/v1/lost-password", "password.reset", permission::anyone, by_user,
-     route_description{.summary = "Send a password reset email for an email address or a user name",
-                       .request = {"PasswordReset", credentials_schema(lost_password_fields)},
-                       .content_type = "text/plain"}});
+  routes.add({"POST", "/v1/lost-password", "password.reset", permission::anyone, by_user,
+              front::route_description{
+                .summary = "Send a password reset email for an email address or a user name",
+                .request = {"PasswordReset", front::credentials_schema(lost_password_fields)},
+                .content_type = "text/plain"}});
 }
 
 } // namespace
 
-void add_mail_routes(route_list& routes, gateway& services) {
+void add_mail_routes(front::route_list& routes, front::gateway& services) {
   add_password_reset_routes(routes, services);
 
-  const auto link = on_queue(services.pools.account_jobs, [&services](const exchange& x) {
-    return answer_mail_link(x.request, x.path.field("key"), services.key,
-                            *services.client_for(x.sender()));
-  });
-  const route_parameter key{"key", "path", "The last part of the unsubscribe link in an email"};
+  const auto link
+    = front::on_queue(services.pools.account_jobs, [&services](const front::exchange& x) {
+        return answer_mail_link(x.request, x.path.field("key"), services.key,
+                                *services.client_for(x.sender()));
+      });
+  const front::route_parameter key{"key", "path",
+                                   "The last part of the unsubscribe link in an email"};
   routes.add(
     {"GET", "/v1/mail/{key}", "mail-link.get", permission::anyone, link,
-     route_description{
+     front::route_description{
        .summary = "Show a page that says whether an account is subscribed to one kind of email",
        .parameters = {key},
        .content_type = "text/html"}});
   routes.add(
     {"POST", "/v1/mail/{key}", "mail-link.turn-off", permission::anyone, link,
-     route_description{
+     front::route_description{
        .summary = "Unsubscribe from one kind of email, or subscribe again with on=1 in the body",
        .parameters = {key},
        .content_type = "text/html"}});
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -62,7 +62,7 @@ optional_section payment_section(league_news& news, const MailItem& item) {
     for (const auto& line : statement.lines())
       if (line.unpaid() > 0 && unpaid++ < max_reminder_lines)
         out.lines.push_back(
-          unpaid_line(line, nodes::money_entry_text(line.entry(), records, accounts)));
+          unpaid_line(line, server::money_entry_text(line.entry(), records, accounts)));
   }
   if (owed.empty())
     return std::nullopt;

@@ -121,7 +121,7 @@ optional_section offer_section(league_news& news, const MailItem& item) {
     out.lines
       = {phrase("email.offer-fee", "Fee: {fee}", {{"fee", league::currency_phrase(offer->fee())}})};
   if (!seller.season().empty())
-    if (const auto left = nodes::matches_to_miss(
+    if (const auto left = server::matches_to_miss(
           news.desk({seller.league(), seller.season()}, seller.team()), *offer);
         left > 0)
       out.closing = phrase("email.offer-suspended",

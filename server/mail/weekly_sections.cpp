@@ -17,7 +17,7 @@ email_section table_section(const LeagueTable& table) {
   email_section out{.paragraphs = {phrase("email.table", "Table:")}, .has_bullets = false};
   for (auto& row : table.rows()) {
     // A shared position is written "3=".
-    const auto position = nodes::place_text(table, row);
+    const auto position = server::place_text(table, row);
     out.lines.push_back(
       phrase("email.table-row",
              "{position} {team}, {points, plural, one {# point} other {# points}} "

@@ -11,7 +11,7 @@
 #include <iterator>
 #include <map>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -220,4 +220,4 @@ tl::expected<BankMatches, phrase> preview_bank_statement(const BankPreview& requ
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -5,7 +5,7 @@
 
 #include <tl/expected.hpp>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// A payment that was recorded by hand may be on the statement this many days earlier or later.
 inline constexpr int similar_payment_days = 14;
@@ -14,4 +14,4 @@ inline constexpr int similar_payment_days = 14;
 tl::expected<BankMatches, phrase> preview_bank_statement(const BankPreview& request,
                                                          const league_money& money);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

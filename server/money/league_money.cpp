@@ -7,7 +7,7 @@
 #include <string_view>
 #include <tuple>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -123,4 +123,4 @@ MoneySummary summarise_money(const league_money& money, const money_period& peri
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

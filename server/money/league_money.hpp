@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// A league's accounts in one currency, on one day.
 struct league_money {
@@ -33,4 +33,4 @@ std::optional<ClubStatement> club_statement(const league_money& money, const std
 
 MoneySummary summarise_money(const league_money& money, const money_period& period);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

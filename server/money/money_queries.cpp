@@ -13,19 +13,19 @@
 #include "messages/league/privacy/committee.hpp"
 #include "messages/league/privacy/disclosure.hpp"
 #include "messages/league/pyramid.hpp"
-#include "server/shared/formats/email_language.hpp"
 #include "server/money/bank_preview.hpp"
 #include "server/money/money_workbook.hpp"
+#include "server/shared/formats/email_language.hpp"
 #include "server/shared/gateway/league_query.hpp"
 #include "server/shared/gateway/route_groups.hpp"
 #include "touchline/route.hpp"
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
 const Grant& caller_of(query_context& query) {
-  return league_query{dynamic_cast<gateway_query&>(query)}.who;
+  return league_query{dynamic_cast<front::gateway_query&>(query)}.who;
 }
 
 /// The reason that someone typed for a fine often names a player.
@@ -36,10 +36,8 @@ void withhold_fine_reasons(Treasury& records) {
 }
 
 /// `team` is given if the reply is only about its club.
-tl::expected<nodes::league_money, refusal> read_money(query_context& query,
-                                                      const std::string& pyramid,
-                                                      std::string currency,
-                                                      const std::string& team = {}) {
+tl::expected<league_money, refusal> read_money(query_context& query, const std::string& pyramid,
+                                               std::string currency, const std::string& team = {}) {
   if (auto wrong = currency.empty() ? std::nullopt : actors::check_currency(currency))
     return refuse(INVALID_ARGUMENT, *wrong);
   TreasuryGet get;
@@ -62,11 +60,11 @@ tl::expected<nodes::league_money, refusal> read_money(query_context& query,
   if (const auto used = actors::currencies_of(*records); currency.empty() && !used.empty())
     currency = used.front();
   auto today = actors::local_date(query.now_ms(), directory->time_zone());
-  return nodes::league_money{std::move(*records), std::move(*directory), std::move(currency),
-                             std::move(today)};
+  return league_money{std::move(*records), std::move(*directory), std::move(currency),
+                      std::move(today)};
 }
 
-std::optional<phrase> check_period(const nodes::money_period& period) {
+std::optional<phrase> check_period(const money_period& period) {
   for (const auto* date : {&period.from, &period.to})
     if (!date->empty() && !actors::parse_date(*date))
       return actors::not_a_date(*date);
@@ -76,7 +74,7 @@ std::optional<phrase> check_period(const nodes::money_period& period) {
 }
 
 query_result<BalanceList> get_balances(const BalanceList& asked, query_context& query) {
-  return read_money(query, asked.pyramid(), asked.currency()).map(nodes::list_balances);
+  return read_money(query, asked.pyramid(), asked.currency()).map(list_balances);
 }
 
 query_result<StatementGet> get_statement(const StatementGet& asked, query_context& query) {
@@ -84,18 +82,18 @@ query_result<StatementGet> get_statement(const StatementGet& asked, query_contex
     = read_money(query, std::string{pyramid_of(asked.league())}, asked.currency(), asked.team());
   if (!money)
     return tl::unexpected{money.error()};
-  auto statement = nodes::club_statement(*money, asked.team());
+  auto statement = club_statement(*money, asked.team());
   if (!statement)
     return refuse(NOT_FOUND, actors::no_club_account(asked.team()));
   return std::move(*statement);
 }
 
 query_result<MoneySummaryGet> get_summary(const MoneySummaryGet& asked, query_context& query) {
-  const nodes::money_period period{asked.from(), asked.to()};
+  const money_period period{asked.from(), asked.to()};
   if (auto wrong = check_period(period))
     return refuse(INVALID_ARGUMENT, *wrong);
   return read_money(query, asked.pyramid(), asked.currency()).map([&period](const auto& money) {
-    return nodes::summarise_money(money, period);
+    return summarise_money(money, period);
   });
 }
 
@@ -106,7 +104,7 @@ query_result<BankPreview> match_statement(const BankPreview& asked, query_contex
   if (money->currency.empty())
     return refuse(CONFLICT, phrase("money.currency-missing",
                                    "Choose the league's currency before you import a statement."));
-  return nodes::preview_bank_statement(asked, *money).map_error([](const phrase& why) {
+  return preview_bank_statement(asked, *money).map_error([](const phrase& why) {
     return refusal{INVALID_ARGUMENT, why};
   });
 }
@@ -126,13 +124,13 @@ route_result serve_money_workbook(const route_request& request, query_context& q
     return refuse(FORBIDDEN, phrase("money.treasurer-only",
                                     "Only the league's treasurer and administrators can download "
                                     "its accounts."));
-  const nodes::money_period period{request.parameter("from"), request.parameter("to")};
+  const money_period period{request.parameter("from"), request.parameter("to")};
   for (const auto& wrong : {check_key(field_names::league_key, pyramid), check_period(period)})
     if (wrong)
       return refuse(INVALID_ARGUMENT, *wrong);
   const auto& language = mail::language_tagged(request.parameter("language"));
   return read_money(query, pyramid, request.parameter("currency")).map([&](const auto& money) {
-    return route_response{.body = nodes::money_workbook(money, period, language.patterns),
+    return route_response{.body = money_workbook(money, period, language.patterns),
                           .file_name = pyramid + "-accounts.xlsx",
                           .headers = {{"Cache-Control", "no-store"}}};
   });
@@ -159,4 +157,4 @@ void add_money_queries(application& app) {
              .pool = league_pool});
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

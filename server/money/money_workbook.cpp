@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -55,4 +55,4 @@ std::string money_workbook(const league_money& money, const money_period& period
                                 money_columns(money.currency, language), rows);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -96,7 +96,7 @@ std::string maker_of_link(const std::string& link) {
   return link.substr(0, link.rfind(actors::link_account_part));
 }
 
-void add_account_history(const nodes::EntityPeople& entity, account_trace& out) {
+void add_account_history(const server::EntityPeople& entity, account_trace& out) {
   auto had_password = false;
   for (const auto& state : entity.account()) {
     const auto time_ms = state.time_ms();

@@ -1,8 +1,8 @@
 // Who has held an account. A club's account can pass from one person to the next.
 #pragma once
 
-#include "server/people/person.hpp"
 #include "server/people/people_rows.pb.h"
+#include "server/people/person.hpp"
 
 #include <map>
 #include <set>
@@ -36,7 +36,7 @@ struct account_trace {
   int64_t closed_ms = 0;
 };
 
-void add_account_history(const nodes::EntityPeople& entity, account_trace& out);
+void add_account_history(const server::EntityPeople& entity, account_trace& out);
 
 /// Names that share a word are taken as spellings of one holder's name, unless the account was
 /// handed over between them. The name of a team, which `teams_ever_named` has as its

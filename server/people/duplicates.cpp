@@ -11,9 +11,9 @@ namespace touchline::people {
 
 namespace {
 
-using nodes::PlayerRow;
+using server::PlayerRow;
 
-constexpr view<PlayerRow> players_view{"players", nodes::league_group};
+constexpr view<PlayerRow> players_view{"players", server::league_group};
 
 bool changes_squad(const actors::TeamEvent& event) {
   return !(event.has_fixture_changed() || event.has_season_opened() || event.has_fined()

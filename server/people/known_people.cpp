@@ -60,7 +60,7 @@ public:
   }
 
   void add_entity(const std::string& tenant, const std::string& address,
-                  const nodes::EntityPeople& entity) {
+                  const server::EntityPeople& entity) {
     if (!entity.team_names().empty())
       add_team({tenant, address.substr(address.rfind('/') + 1)}, entity);
     if (!entity.account().empty())
@@ -137,7 +137,7 @@ private:
     out_.applicants.push_back(std::move(applicant));
   }
 
-  void add_team(const tenant_key& team, const nodes::EntityPeople& entity) {
+  void add_team(const tenant_key& team, const server::EntityPeople& entity) {
     const auto& name = out_.team_names[team] = *entity.team_names().rbegin();
     for (const auto& earlier : entity.team_names())
       if (!earlier.empty())

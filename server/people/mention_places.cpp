@@ -120,7 +120,7 @@ const actors::FixtureManagerState* place_reader::season_of(const nodes::text_pla
     return nullptr;
   const auto address = "fixture-manager" + place.address.substr(place.address.find('/'));
   const auto [at, is_new] = seasons_.try_emplace(address);
-  if (is_new && !nodes::read_outline(from_, directory_.views.get(), address, at->second))
+  if (is_new && !server::read_outline(from_, directory_.views.get(), address, at->second))
     at->second.Clear();
   return &at->second;
 }

@@ -317,7 +317,8 @@ mention_list find_mentions(const storage::store& from, const people_directory& d
     traces.subject.set_searches_accounts(true);
     out.subjects[tenant] = traces.subject;
     auto applied = application_texts(directory, tenant, applications, traces);
-    out.texts.push_back(std::make_shared<std::vector<nodes::stored_text>>(texts_of(traces.traces)));
+    out.texts.push_back(
+      std::make_shared<std::vector<nodes::stored_text>>(nodes::texts_of(traces.traces)));
     mention_reader{places, directory, who, tenant, traces, std::move(applied)}.read(
       *out.texts.back(), also, out.mentions);
   }

@@ -17,7 +17,7 @@
 
 #include <xxhash.h>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -39,35 +39,36 @@ storage::result<void> add_spells(const storage::store& from, const std::string& 
     return a.player() == b.player() && a.name() == b.name()
            && a.date_of_birth() == b.date_of_birth();
   };
-  return replay_history<actors::team>(from, address, [&](const auto& state, const Record& record) {
-    const auto& team = state.details();
-    if (out.team_names().empty() || *out.team_names().rbegin() != team.name())
-      out.add_team_names(team.name());
-    const auto plays = !team.relegated() && !state.has_carried();
-    if (plays && std::ranges::equal(present, team.squad(), is_same, &EntityPeople::Spell::player))
-      return;
-    const auto before = std::exchange(present, {});
-    for (auto* spell : before)
-      spell->set_until_ms(corrected_time_ms(record));
-    for (int i = 0; plays && i < team.squad_size(); ++i) {
-      const auto& player = team.squad(i);
-      const auto known = std::ranges::find_if(
-        before, [&player](auto* x) { return x->player().player() == player.player(); });
-      auto& spell = *present.emplace_back(known == before.end() ? out.add_spells() : *known);
-      if (known == before.end())
-        spell.set_from_ms(corrected_time_ms(record));
-      spell.clear_until_ms();
-      spell.mutable_player()->set_player(player.player());
-      spell.mutable_player()->set_name(player.name());
-      spell.mutable_player()->set_date_of_birth(player.date_of_birth());
-    }
-  });
+  return nodes::replay_history<actors::team>(
+    from, address, [&](const auto& state, const Record& record) {
+      const auto& team = state.details();
+      if (out.team_names().empty() || *out.team_names().rbegin() != team.name())
+        out.add_team_names(team.name());
+      const auto plays = !team.relegated() && !state.has_carried();
+      if (plays && std::ranges::equal(present, team.squad(), is_same, &EntityPeople::Spell::player))
+        return;
+      const auto before = std::exchange(present, {});
+      for (auto* spell : before)
+        spell->set_until_ms(corrected_time_ms(record));
+      for (int i = 0; plays && i < team.squad_size(); ++i) {
+        const auto& player = team.squad(i);
+        const auto known = std::ranges::find_if(
+          before, [&player](auto* x) { return x->player().player() == player.player(); });
+        auto& spell = *present.emplace_back(known == before.end() ? out.add_spells() : *known);
+        if (known == before.end())
+          spell.set_from_ms(corrected_time_ms(record));
+        spell.clear_until_ms();
+        spell.mutable_player()->set_player(player.player());
+        spell.mutable_player()->set_name(player.name());
+        spell.mutable_player()->set_date_of_birth(player.date_of_birth());
+      }
+    });
 }
 
 storage::result<void> add_account_changes(const storage::store& from, const std::string& address,
                                           EntityPeople& out) {
   std::string latest;
-  return replay_history<actors::identity>(
+  return nodes::replay_history<actors::identity>(
     from, address, [&](const auto& state, const Record& record) {
       EntityPeople::AccountChange change;
       *change.mutable_rights() = state.rights();
@@ -95,13 +96,14 @@ storage::result<void> add_all_transfers(const storage::store& from, const std::s
     kept->set_state(x.state());
   };
   uint64_t ended = 0;
-  return replay_history<actors::transfer_manager>(from, address, [&](const auto& state, auto&) {
-    for (const auto& x : state.open())
-      note(x.details());
-    const auto before = std::exchange(ended, state.completed() + state.cancelled());
-    const auto added = std::clamp(static_cast<int>(ended - before), 0, state.closed_size());
-    std::for_each(state.closed().end() - added, state.closed().end(), note);
-  });
+  return nodes::replay_history<actors::transfer_manager>(
+    from, address, [&](const auto& state, auto&) {
+      for (const auto& x : state.open())
+        note(x.details());
+      const auto before = std::exchange(ended, state.completed() + state.cancelled());
+      const auto added = std::clamp(static_cast<int>(ended - before), 0, state.closed_size());
+      std::for_each(state.closed().end() - added, state.closed().end(), note);
+    });
 }
 
 void add_carried_keys(EntityPeople& out, const message_part& part) {
@@ -131,7 +133,7 @@ storage::result<void> add_entity_history(const storage::store& from, const std::
     out.add_transfers();
   }
   if (kind == "people" && from.last_position(address) != 0U) {
-    const auto state = read_state_of<actors::PeopleState>(from, address);
+    const auto state = nodes::read_state_of<actors::PeopleState>(from, address);
     if (!state)
       return tl::unexpected{storage::storage_error{storage::error_code::in_use, state.error()}};
     *out.mutable_identities() = actors::identities_of(*state);
@@ -161,11 +163,11 @@ std::string scorers_outline(actors::StatsManagerState state) {
 /// Empty for other kinds, and if the state cannot be read.
 std::string season_outline(const storage::store& from, const std::string& address) {
   if (kind_of(address) == "fixture-manager")
-    return read_state_of<actors::FixtureManagerState>(from, address)
+    return nodes::read_state_of<actors::FixtureManagerState>(from, address)
       .map(fixtures_outline)
       .value_or("");
   if (kind_of(address) == "stats-manager")
-    return read_state_of<actors::StatsManagerState>(from, address)
+    return nodes::read_state_of<actors::StatsManagerState>(from, address)
       .map(scorers_outline)
       .value_or("");
   return {};
@@ -198,11 +200,11 @@ tl::expected<detail::encoded_rows, refusal> people_rows(const storage::store& fr
 
 tl::expected<EntityPeople, refusal> read_entity_people(const storage::store& from,
                                                        const std::string& address,
-                                                       const entity_remains& remains) {
+                                                       const nodes::entity_remains& remains) {
   EntityPeople out;
-  return read_entity_traces(from, address, remains,
-                            std::bind_front(add_carried_keys, std::ref(out)))
-    .and_then([&](EntityTraces traces) {
+  return nodes::read_entity_traces(from, address, remains,
+                                   std::bind_front(add_carried_keys, std::ref(out)))
+    .and_then([&](nodes::EntityTraces traces) {
       *out.mutable_traces() = std::move(traces);
       return add_entity_history(from, address, out);
     })
@@ -229,7 +231,7 @@ tl::expected<void, refusal> read_outline(const storage::store& from, view_reader
                                          google::protobuf::Message& state) {
   const view_key key{policy().tenant_of(address), "outline", address};
   const auto row = views ? views->find(people_view, key).value_or(std::nullopt) : std::nullopt;
-  const auto bytes = row ? row->piece() : read_state(from, address);
+  const auto bytes = row ? row->piece() : nodes::read_state(from, address);
   if (!bytes || !state.ParseFromString(*bytes))
     return refuse(UNAVAILABLE,
                   bytes ? "The state of " + address + " cannot be read." : bytes.error());
@@ -250,4 +252,4 @@ void add_people_view(application& app) {
   }
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -3,20 +3,20 @@
 #pragma once
 
 #include "nodes/erasure/stored_tenant.hpp"
-#include "server/shared/structure/league_view.hpp"
 #include "server/people/people_rows.pb.h"
+#include "server/shared/structure/league_view.hpp"
 
 #include <optional>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 inline constexpr view<PeopleRow> people_view{"people", league_group};
 
 /// Reads all of the entity's records.
 tl::expected<EntityPeople, refusal> read_entity_people(const storage::store& from,
                                                        const std::string& address,
-                                                       const entity_remains& remains);
+                                                       const nodes::entity_remains& remains);
 
 /// The same from the view, which has no remains. Nothing unless it has them with this hash.
 std::optional<EntityPeople> viewed_people(view_reader& views, const std::string& tenant,
@@ -32,4 +32,4 @@ tl::expected<void, refusal> read_outline(const storage::store& from, view_reader
 /// Call it after the entities have been added.
 void add_people_view(application& app);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

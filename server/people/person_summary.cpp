@@ -6,8 +6,8 @@
 #include "actors/league/stats_manager/stats_manager.pb.h"
 #include "messages/runtime/person_matcher.hpp"
 #include "server/people/applications.hpp"
-#include "server/people/person_query.hpp"
 #include "server/people/people_view.hpp"
+#include "server/people/person_query.hpp"
 
 #include <algorithm>
 
@@ -47,7 +47,7 @@ private:
       if (!address.starts_with(prefix) || from_.last_position(address) == 0U)
         continue;
       State state;
-      if (auto done = nodes::read_outline(from_, places_.directory().views.get(), address, state);
+      if (auto done = server::read_outline(from_, places_.directory().views.get(), address, state);
           !done)
         return done;
       season_key_ = address.substr(prefix.size());

@@ -15,12 +15,12 @@ tl::expected<entity_versions, refusal> read_versions(const std::string& tenant,
                                                      const nodes::tenant_entities& stored,
                                                      view_reader* views) {
   entity_versions out;
-  const auto note = [&out](const nodes::PeopleRow& row) {
+  const auto note = [&out](const server::PeopleRow& row) {
     out[row.address()] = row.hash();
     return true;
   };
   if (views)
-    if (auto done = views->each(nodes::people_view,
+    if (auto done = views->each(server::people_view,
                                 {.prefix = {tenant, "entity"}, .limit = max_page_rows}, note);
         !done)
       return tl::unexpected{std::move(done.error())};
@@ -61,8 +61,8 @@ tl::expected<bool, refusal> tenant_records::update(const std::string& tenant,
     const auto& version = versions.at(address);
     // The version of an entity with remains is not that of its rows, so it is read from the store.
     auto viewed
-      = views && version ? nodes::viewed_people(*views, tenant, address, *version) : std::nullopt;
-    auto found = viewed ? std::move(*viewed) : nodes::read_entity_people(from, address, remains);
+      = views && version ? server::viewed_people(*views, tenant, address, *version) : std::nullopt;
+    auto found = viewed ? std::move(*viewed) : server::read_entity_people(from, address, remains);
     if (!found)
       return tl::unexpected{std::move(found.error())};
     const std::lock_guard guard{mutex};

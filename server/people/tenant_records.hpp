@@ -23,7 +23,7 @@ struct tenant_records {
 
   nodes::trace_index traces;
   /// By address, without their traces.
-  std::map<std::string, nodes::EntityPeople> entities;
+  std::map<std::string, server::EntityPeople> entities;
   /// Each changes with its entity. Without one, the entity is read again by every update.
   std::map<std::string, std::optional<uint64_t>> versions;
 };

@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The shared option values, and those of the commands about seasons.
-struct league_arguments : arguments {
+struct league_arguments : nodes::arguments {
   double pace = 0;
   bool fresh = false;
   std::string file;
@@ -26,18 +26,18 @@ struct league_arguments : arguments {
 };
 
 /// run, season.
-void add_season_commands(CLI::App& app, league_arguments& args, chosen_command& chosen);
+void add_season_commands(CLI::App& app, league_arguments& args, nodes::chosen_command& chosen);
 
 /// export.
-void add_export_command(CLI::App& app, arguments& args, chosen_command& chosen);
+void add_export_command(CLI::App& app, nodes::arguments& args, nodes::chosen_command& chosen);
 
 /// alerts test.
-void add_alerts_command(CLI::App& app, arguments& args, chosen_command& chosen);
+void add_alerts_command(CLI::App& app, nodes::arguments& args, nodes::chosen_command& chosen);
 
 /// audit: checks that teams, players and money add up, and fails if they do not.
-void add_audit_command(CLI::App& app, arguments& args, chosen_command& chosen);
+void add_audit_command(CLI::App& app, nodes::arguments& args, nodes::chosen_command& chosen);
 
 /// Replaces help texts of the runtime's commands by ones with the league's examples.
 void use_league_help(CLI::App& app);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

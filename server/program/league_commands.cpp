@@ -5,48 +5,48 @@
 #include "nodes/configuration/program_extension.hpp"
 #include "server/alerts/alert_mailer.hpp"
 #include "server/demo/demo_command.hpp"
-#include "server/seasons/schedules/fixtures_command.hpp"
 #include "server/forecasts/forecast_command.hpp"
-#include "server/program/league_command_line.hpp"
 #include "server/people/requests/person_commands.hpp"
+#include "server/program/league_command_line.hpp"
 #include "server/program/league_effects.hpp"
+#include "server/seasons/schedules/fixtures_command.hpp"
 #include "server/shared/settings/league_settings.hpp"
 #include "server/simulation/league_workload.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
-class league_program final : public program_extension {
+class league_program final : public nodes::program_extension {
 public:
-  program_details details() const override {
+  nodes::program_details details() const override {
     return {.title = "Touchline",
             .description = "Touchline runs football leagues: fixtures, results, tables and squads.",
             .cluster_name = "league",
             .is_packaged = true};
   }
 
-  std::shared_ptr<void> add_commands(CLI::App& app, chosen_command& chosen) const override {
+  std::shared_ptr<void> add_commands(CLI::App& app, nodes::chosen_command& chosen) const override {
     auto args = std::make_shared<league_arguments>();
     // A command joins the group that `app` has when the command is added.
-    app.group(help_groups::try_it);
+    app.group(nodes::help_groups::try_it);
     add_demo_command(app, chosen);
     app.group("Run a league");
     add_season_commands(app, *args, chosen);
-    app.get_subcommand("run")->group(help_groups::try_it);
+    app.get_subcommand("run")->group(nodes::help_groups::try_it);
     add_fixtures_command(app, chosen);
     add_forecast_commands(app, *args, chosen);
     add_export_command(app, *args, chosen);
     add_person_commands(app, *args, chosen);
-    app.group(help_groups::inspect);
+    app.group(nodes::help_groups::inspect);
     add_audit_command(app, *args, chosen);
     add_alerts_command(app, *args, chosen);
-    app.group(help_groups::try_it);
-    simulated::add_simulate_cluster(app, chosen, simulated::league_scenario());
+    app.group(nodes::help_groups::try_it);
+    simulated::add_simulate_cluster(app, chosen, league_scenario());
     return args;
   }
 
-  void adapt_commands(CLI::App& app, arguments& args) const override {
+  void adapt_commands(CLI::App& app, nodes::arguments& args) const override {
     for (const auto* name : {"create", "update"}) {
       auto* command = app.get_subcommand("account")->get_subcommand(name);
       auto add_list = [&](const char* option, const char* field, const char* help) {
@@ -68,16 +68,16 @@ public:
     return {"hosting", "mail", "push", "pyramid"};
   }
 
-  std::any read_settings(settings_file& file, settings_section& node) const override {
+  std::any read_settings(nodes::settings_file& file, nodes::settings_section& node) const override {
     return read_league_settings(file, node);
   }
 
-  std::vector<section_summary> check_settings(settings_file& file,
-                                              const configuration& config) const override {
+  std::vector<nodes::section_summary> check_settings(
+    nodes::settings_file& file, const nodes::configuration& config) const override {
     return check_league_settings(file, config);
   }
 
-  named_files files(const configuration& config) const override {
+  nodes::named_files files(const nodes::configuration& config) const override {
     const auto& mail = league_settings_of(config).mail;
     if (!mail)
       return {};
@@ -86,13 +86,14 @@ public:
 
   std::string data_role() const override { return "league"; }
 
-  std::shared_ptr<server_observer> observe_server(const configuration& config,
-                                                  uint32_t id) const override {
+  std::shared_ptr<nodes::server_observer> observe_server(const nodes::configuration& config,
+                                                         uint32_t id) const override {
     return operator_alerts::start_alert_mailer(config, id);
   }
 
   /// Email is always on, so that the sandbox can list it.
-  sandbox_additions add_to_sandbox(const sandbox_addresses& addresses) const override {
+  nodes::sandbox_additions add_to_sandbox(
+    const nodes::sandbox_addresses& addresses) const override {
     caf::settings values;
     caf::put(values, "mail.server", addresses.mail_host);
     caf::put(values, "mail.port", int64_t{addresses.mail_port});
@@ -104,16 +105,16 @@ public:
              "hosting", "push", "touchline.league-rules", "touchline.sponsors"}};
   }
 
-  std::shared_ptr<node_services> start_services(const configuration& config,
-                                                const task_host& host) const override {
+  std::shared_ptr<nodes::node_services> start_services(
+    const nodes::configuration& config, const nodes::task_host& host) const override {
     return start_league_effects(config, host);
   }
 };
 
 } // namespace
 
-} // namespace touchline::nodes
+} // namespace touchline::server
 
 void touchline::add_commands(application& app) {
-  app.extend<nodes::program_extension>(std::make_shared<nodes::league_program>());
+  app.extend<nodes::program_extension>(std::make_shared<server::league_program>());
 }

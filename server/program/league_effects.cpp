@@ -18,16 +18,16 @@
 
 #include <type_traits>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
 constexpr const char* no_mail_server
   = "This node has no mail server. Add a section mail to its configuration.";
 
-class league_effects final : public node_services {
+class league_effects final : public nodes::node_services {
 public:
-  league_effects(const configuration& config, task_host host)
+  league_effects(const nodes::configuration& config, nodes::task_host host)
     : host_{std::move(host)},
       mail_settings_{league_settings_of(config).mail},
       hosting_{league_settings_of(config).hosting},
@@ -96,23 +96,23 @@ public:
     return push::send_alerts(host_, push_settings_, push_metrics_, push_memory_, request, stop);
   }
 
-  std::optional<job_options> job_of(uint32_t number) const override {
+  std::optional<nodes::job_options> job_of(uint32_t number) const override {
     if (number == number_of<MailSend>)
-      return job_options{.name = "email"};
+      return nodes::job_options{.name = "email"};
     if (number == number_of<PushSend>)
-      return job_options{.name = "push"};
+      return nodes::job_options{.name = "push"};
     if (number == number_of<SignUpMail>)
-      return job_options{.name = "sign-up"};
+      return nodes::job_options{.name = "sign-up"};
     if (number == number_of<EntryMail>)
-      return job_options{.name = "entries"};
+      return nodes::job_options{.name = "entries"};
     if (number == number_of<ExpiryRun>)
-      return job_options{.name = "expiry"};
+      return nodes::job_options{.name = "expiry"};
     if (number == number_of<DeletionRun>)
-      return job_options{.name = "deletion",
-                         .failures
-                         = counter("league-deletion-failures",
-                                   "Failed attempts to delete a league, which will be retried.")};
-    return job_options{
+      return nodes::job_options{
+        .name = "deletion",
+        .failures = counter("league-deletion-failures",
+                            "Failed attempts to delete a league, which will be retried.")};
+    return nodes::job_options{
       .name = "retention",
       .failures = counter(
         "retention-failures",
@@ -150,7 +150,7 @@ private:
     return host_.system.metrics().counter_singleton("touchline", name, help, "1", true);
   }
 
-  const task_host host_;
+  const nodes::task_host host_;
   const std::optional<mail_settings> mail_settings_;
   const hosting_settings hosting_;
   const push_settings push_settings_;
@@ -171,7 +171,7 @@ void add_league_effect(application& app, effect_options options, uint32_t concur
   const auto run
     = [](const Message& request, const effect_attempt& attempt) -> result_of_call<Message> {
     const auto* node
-      = dynamic_cast<league_effects*>(static_cast<node_services*>(attempt.services.get()));
+      = dynamic_cast<league_effects*>(static_cast<nodes::node_services*>(attempt.services.get()));
     if (!node)
       return try_again("The league's effects run only on a server.");
     auto result = node->run(request, attempt.stop);
@@ -185,8 +185,8 @@ void add_league_effect(application& app, effect_options options, uint32_t concur
 
 } // namespace
 
-std::shared_ptr<node_services> start_league_effects(const configuration& config,
-                                                    const task_host& host) {
+std::shared_ptr<nodes::node_services> start_league_effects(const nodes::configuration& config,
+                                                           const nodes::task_host& host) {
   return std::make_shared<league_effects>(config, host);
 }
 
@@ -203,4 +203,4 @@ void add_effects(application& app) {
   add_league_effect<RetentionRun>(app, {.timeout = 1h, .longest_delay = 1h});
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -3,13 +3,13 @@
 
 #include "nodes/configuration/program_extension.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Those that send email run only on nodes that have a section `mail` in their configuration.
 void add_effects(application& app);
 
 /// See `program_extension::start_services`.
-std::shared_ptr<node_services> start_league_effects(const configuration& config,
-                                                    const task_host& host);
+std::shared_ptr<nodes::node_services> start_league_effects(const nodes::configuration& config,
+                                                           const nodes::task_host& host);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -5,21 +5,21 @@
 
 #include <vector>
 
-namespace touchline::shell {
+namespace touchline::server {
 
 /// leagues, table, fixtures, results, teams, team, squad, ledger.
-std::vector<command> league_family();
+std::vector<shell::command> league_family();
 
 /// cups, cup.
-std::vector<command> cup_family();
+std::vector<shell::command> cup_family();
 
 /// cup create, cup draw.
-std::vector<command> cup_action_family();
+std::vector<shell::command> cup_action_family();
 
 /// fixtures draft, season simulate, season replay.
-std::vector<command> season_family();
+std::vector<shell::command> season_family();
 
 /// Makes the runtime's `history` also show the minute book of a league.
-void add_minute_book(command& history);
+void add_minute_book(shell::command& history);
 
-} // namespace touchline::shell
+} // namespace touchline::server

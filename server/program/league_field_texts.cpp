@@ -4,12 +4,12 @@
 
 #include <algorithm>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
 /// Sorted by name.
-constexpr written_text league_texts[] = {
+constexpr front::written_text league_texts[] = {
   {"abandoned", "What happens to an abandoned match."},
   {"account",
    "The name of the account, such as en/jane, or jane for an account that belongs to no league."},
@@ -210,13 +210,13 @@ constexpr written_text league_texts[] = {
   {"without_goals", "Whether the match's scorers are removed."},
   {"won", "The number of matches won."},
 };
-static_assert(std::ranges::is_sorted(league_texts, {}, &written_text::field));
+static_assert(std::ranges::is_sorted(league_texts, {}, &front::written_text::field));
 
 } // namespace
 
 std::string_view league_text_of_name(std::string_view name) {
-  const auto own = text_in(league_texts, name);
-  return own.empty() ? runtime_text_of_name(name) : own;
+  const auto own = front::text_in(league_texts, name);
+  return own.empty() ? front::runtime_text_of_name(name) : own;
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -3,9 +3,9 @@
 
 #include <string_view>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// What fields with this name mean in the league's API; empty if the name does not say.
 std::string_view league_text_of_name(std::string_view name);
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -57,4 +57,4 @@ void use_league_help(CLI::App& app) {
   }
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

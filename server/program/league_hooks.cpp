@@ -11,17 +11,17 @@
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
+#include "server/accounts/confirmations.hpp"
+#include "server/entries/entry_routes.hpp"
 #include "server/exports/accept_header.hpp"
 #include "server/exports/renderings.hpp"
-#include "server/shared/gateway/link_keys.hpp"
-#include "server/entries/entry_routes.hpp"
 #include "server/history/queries/league_chat.hpp"
-#include "server/shared/gateway/league_query.hpp"
-#include "server/accounts/confirmations.hpp"
 #include "server/people/requests/referee_check.hpp"
 #include "server/push/push_routes.hpp"
-#include "server/shared/gateway/route_groups.hpp"
 #include "server/seasons/clash_warnings.hpp"
+#include "server/shared/gateway/league_query.hpp"
+#include "server/shared/gateway/link_keys.hpp"
+#include "server/shared/gateway/route_groups.hpp"
 #include "server/shared/reads/optional_reads.hpp"
 
 #include <algorithm>
@@ -29,12 +29,12 @@
 #include <chrono>
 #include <thread>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
 /// A damaged key applies wherever a key is accepted, so that the error says what is wrong with it.
-bool link_applies(const nodes::identity_key& key, const exchange& x) {
+bool link_applies(const nodes::identity_key& key, const front::exchange& x) {
   if (!x.is_reading || (x.where.found && is_for_built_in(*x.where.found->info)))
     return false;
   return x.operation.ends_with(".ics") || has_scope(key, x.url_credential, link_scope::league)
@@ -44,10 +44,10 @@ bool link_applies(const nodes::identity_key& key, const exchange& x) {
 /// The copies of a person.hide for the leagues that are joined with its own, because each shows the
 /// seasons that were played under its keys. An administrator hides the name there, and an official
 /// hides it at the other address of their team. Blocks.
-tl::expected<std::vector<PersonHide>, refusal> hides_in_joined_leagues(gateway& services,
+tl::expected<std::vector<PersonHide>, refusal> hides_in_joined_leagues(front::gateway& services,
                                                                        const Grant& caller,
                                                                        const PersonHide& hide) {
-  nodes::optional_reads reads{services.access};
+  optional_reads reads{services.access};
   const std::string own{pyramid_of(hide.league())};
   auto head = reads.of_league<League, PyramidDescribe>(own);
   if (!head.joined_to().empty())
@@ -81,7 +81,7 @@ tl::expected<std::vector<PersonHide>, refusal> hides_in_joined_leagues(gateway& 
   return out;
 }
 
-std::optional<refusal> forward_hide(league_services& services, const exchange& x) {
+std::optional<refusal> forward_hide(league_services& services, const front::exchange& x) {
   const auto copies
     = hides_in_joined_leagues(services.base, *x.holder, static_cast<const PersonHide&>(*x.message));
   if (!copies)
@@ -97,20 +97,22 @@ std::optional<refusal> forward_hide(league_services& services, const exchange& x
 }
 
 /// Hiding a person twice changes nothing, so the caller can try again.
-problem hidden_in_part(const refusal& why) {
-  return wrong(why.code, phrase("route.hidden-in-part",
-                                "The person is now hidden in this league, but may still appear in "
-                                "the seasons of joined leagues. {problem}",
-                                {{"problem", why.text}}));
+front::problem hidden_in_part(const refusal& why) {
+  return front::wrong(why.code,
+                      phrase("route.hidden-in-part",
+                             "The person is now hidden in this league, but may still appear in "
+                             "the seasons of joined leagues. {problem}",
+                             {{"problem", why.text}}));
 }
 
 } // namespace
 
 league_services& services_of(query_context& current) {
-  return static_cast<league_hooks&>(dynamic_cast<gateway_query&>(current).hooks()).services();
+  return static_cast<league_hooks&>(dynamic_cast<front::gateway_query&>(current).hooks())
+    .services();
 }
 
-void league_hooks::add_routes(route_list& routes, message_handler& messages) {
+void league_hooks::add_routes(front::route_list& routes, front::message_handler& messages) {
   add_league_list_route(routes, services_);
   add_home_routes(routes, services_);
   add_join_routes(routes, services_);
@@ -135,7 +137,7 @@ void league_hooks::add_routes(route_list& routes, message_handler& messages) {
       x.description->parameters.push_back({"key", "query", link_key_description});
 }
 
-bool league_hooks::serve_unknown_path(const shared_exchange& x) {
+bool league_hooks::serve_unknown_path(const front::shared_exchange& x) {
   const auto& request = x->request;
   const bool is_from_browser = (request.method == "GET" || request.method == "HEAD")
                                && request.header("accept").starts_with("text/html");
@@ -147,7 +149,7 @@ bool league_hooks::serve_unknown_path(const shared_exchange& x) {
 }
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
-void league_hooks::admit_visitor(const shared_exchange& x, std::function<void(bool)> done) {
+void league_hooks::admit_visitor(const front::shared_exchange& x, std::function<void(bool)> done) {
   const auto from = services_.sources_for(*x);
   for (const auto& [name, value] : x->where.found ? x->where.fields : x->path.fields)
     if ((name == "league" || name == "pyramid") && !check_key(name, value))
@@ -159,11 +161,11 @@ void league_hooks::admit_visitor(const shared_exchange& x, std::function<void(bo
       && x->operation != "events.follow")
     return done(false);
   auto query = x->request.query;
-  services_.directory.find_public_league(from.level, take_parameter(query, "pyramid"), done);
+  services_.directory.find_public_league(from.level, front::take_parameter(query, "pyramid"), done);
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
-std::string league_hooks::tenant_in_url(const http_request& request) const {
+std::string league_hooks::tenant_in_url(const front::http_request& request) const {
   static constexpr auto prefixes = std::to_array<std::string_view>(
     {"/v1/leagues/", "/v1/pyramids/", "/league/", "/team/", "/embed/", "/notices/", "/privacy/",
      "/legal/", "/manifest/"});
@@ -177,57 +179,58 @@ std::string league_hooks::tenant_in_url(const http_request& request) const {
     return {};
   auto query = request.query;
   return std::string{
-    pyramid_of(take_parameter(query, path == "/v1/events" ? "league" : "pyramid"))};
+    pyramid_of(front::take_parameter(query, path == "/v1/events" ? "league" : "pyramid"))};
 }
 
-void league_hooks::complete_grant(Grant stored, grant_callback done) {
+void league_hooks::complete_grant(Grant stored, front::grant_callback done) {
   extend_grant(services_.rules, std::move(stored), std::move(done));
 }
 
-std::string league_hooks::take_url_credential(http_request& request) const {
-  return take_parameter(request.query, "key");
+std::string league_hooks::take_url_credential(front::http_request& request) const {
+  return front::take_parameter(request.query, "key");
 }
 
-tl::expected<grant_source, problem> league_hooks::accept_url_credential(const exchange& x) {
+tl::expected<front::grant_source, front::problem> league_hooks::accept_url_credential(
+  const front::exchange& x) {
   if (has_scope(services_.base.key, x.url_credential, link_scope::team))
-    return tl::unexpected{
-      wrong(UNAUTHENTICATED,
-            "This link's key gives access only to one team's fixtures, at /v1/team-link.", "key")};
+    return tl::unexpected{front::wrong(
+      UNAUTHENTICATED,
+      "This link's key gives access only to one team's fixtures, at /v1/team-link.", "key")};
   if (!link_applies(services_.base.key, x))
-    return tl::unexpected{
-      wrong(UNAUTHENTICATED,
-            "This link's key gives access only to calendars. To read tables, files and events, "
-            R"(create a link with "reads": "league".)",
-            "key")};
-  return grant_source{[this, link = x.url_credential](grant_callback done) {
-    check_link(services_.base.client, services_.published, services_.base.key, link,
-               link_scope::calendars,
-               [this, done = std::move(done)](const tl::expected<checked_link, problem>& found) {
-                 if (!found)
-                   return done(tl::unexpected{found.error()});
-                 Grant grant;
-                 grant.set_account(found->link.account());
-                 grant.set_role(VIEWER);
-                 grant.set_token(link_token);
-                 complete_grant(std::move(grant), done);
-               });
+    return tl::unexpected{front::wrong(
+      UNAUTHENTICATED,
+      "This link's key gives access only to calendars. To read tables, files and events, "
+      R"(create a link with "reads": "league".)",
+      "key")};
+  return front::grant_source{[this, link = x.url_credential](front::grant_callback done) {
+    check_link(
+      services_.base.client, services_.published, services_.base.key, link, link_scope::calendars,
+      [this, done = std::move(done)](const tl::expected<checked_link, front::problem>& found) {
+        if (!found)
+          return done(tl::unexpected{found.error()});
+        Grant grant;
+        grant.set_account(found->link.account());
+        grant.set_role(VIEWER);
+        grant.set_token(link_token);
+        complete_grant(std::move(grant), done);
+      });
   }};
 }
 
-std::optional<rendering> league_hooks::rendering_for(const message_info& info,
-                                                     const http_request& request) const {
+std::optional<front::rendering> league_hooks::rendering_for(
+  const message_info& info, const front::http_request& request) const {
   return prefers_csv(request.header("accept")) ? csv_of(info.number) : std::nullopt;
 }
 
-void league_hooks::when_writable(const shared_exchange& x, std::function<void()> then) {
+void league_hooks::when_writable(const front::shared_exchange& x, std::function<void()> then) {
   // The record alone would forget the import and leave what it did.
   if (x->where.found->info->number
         == number_of<ImportRecord> && static_cast<const ImportRecord&>(*x->message).undone())
     return x->refuse(
-      wrong(INVALID_ARGUMENT,
-            "To undo an import, use POST /v1/imports?undo=ID&into=LEAGUE&season=SEASON."));
+      front::wrong(INVALID_ARGUMENT,
+                   "To undo an import, use POST /v1/imports?undo=ID&into=LEAGUE&season=SEASON."));
   if (const auto why = check_entry_command(*x))
-    return x->refuse(problem_of(*why));
+    return x->refuse(front::problem_of(*why));
   then = [this, x, send = std::move(then)] { free_erased_places(services_, x, send); };
   if (is_referee_appointment(*x))
     return admit_appointment(
@@ -238,7 +241,7 @@ void league_hooks::when_writable(const shared_exchange& x, std::function<void()>
     x, [this, x, then = std::move(then)] { when_confirmed(services_.base, x, then); });
 }
 
-void league_hooks::when_readable(const shared_exchange& x, std::function<void()> then) {
+void league_hooks::when_readable(const front::shared_exchange& x, std::function<void()> then) {
   const auto& info = *x->where.found->info;
   if (is_query(info))
     return admit_query(services_, x, then);
@@ -248,13 +251,13 @@ void league_hooks::when_readable(const shared_exchange& x, std::function<void()>
   services_.when_shown(x, published_address(info, *x->message), std::move(then));
 }
 
-void league_hooks::note_command(const exchange& x) {
+void league_hooks::note_command(const front::exchange& x) {
   forget_changed_rules(services_.rules, *x.where.found->info, *x.message);
   note_hosting_command(services_, x);
 }
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
-void league_hooks::filter_answer(const shared_exchange& x, const answer& reply,
+void league_hooks::filter_answer(const front::shared_exchange& x, const answer& reply,
                                  std::function<void(const answer&)> then) {
   if (!services_.base.replicas || !may_hide(*x->where.found->info, *x->message))
     return complete_answer(x, reply, std::move(then));
@@ -270,7 +273,7 @@ void league_hooks::filter_answer(const shared_exchange& x, const answer& reply,
   });
 }
 
-void league_hooks::complete_answer(const shared_exchange& x, const answer& reply,
+void league_hooks::complete_answer(const front::shared_exchange& x, const answer& reply,
                                    std::function<void(const answer&)> then) {
   const auto& info = *x->where.found->info;
   if (info.number == number_of<PersonHide>) {
@@ -280,7 +283,7 @@ void league_hooks::complete_answer(const shared_exchange& x, const answer& reply
       conceal_answer(x, reply, then);
     };
     if (!services_.league_reads.post(forward, x->request.share))
-      x->refuse(hidden_in_part({UNAVAILABLE, server_busy()}));
+      x->refuse(hidden_in_part({UNAVAILABLE, front::server_busy()}));
     return;
   }
   if (may_make_duplicates(info))
@@ -296,21 +299,21 @@ void league_hooks::complete_answer(const shared_exchange& x, const answer& reply
         }
         conceal_answer(x, seen, then);
       });
-  if (!nodes::may_book_matches(info.number))
+  if (!may_book_matches(info.number))
     return conceal_answer(x, reply, std::move(then));
   const auto review = [this, x, &info, reviewed = reply, then]() mutable {
-    nodes::add_clash_warnings(services_.base.access, info, *x->message, reviewed.body);
+    add_clash_warnings(services_.base.access, info, *x->message, reviewed.body);
     conceal_answer(x, reviewed, std::move(then));
   };
   if (services_.league_reads.post(review, x->request.share))
     return;
   // The command has taken effect, so it is answered even when the check has to be skipped.
   auto unchecked = reply;
-  nodes::skip_clash_warnings(info, unchecked.body);
+  skip_clash_warnings(info, unchecked.body);
   conceal_answer(x, unchecked, std::move(then));
 }
 
-void league_hooks::conceal_answer(const shared_exchange& x, const answer& reply,
+void league_hooks::conceal_answer(const front::shared_exchange& x, const answer& reply,
                                   std::function<void(const answer&)> then) {
   const auto& info = *x->where.found->info;
   if (!may_filter_answer(info))
@@ -332,7 +335,7 @@ bool league_hooks::may_follow(const Grant& who, const std::string& address) {
   return !sees_no_players(who) && services_.is_shown(who, address);
 }
 
-entity_view league_hooks::view_of(const std::string& address) {
+front::entity_view league_hooks::view_of(const std::string& address) {
   const auto rules = std::make_shared<const publication>(
     for_events(services_.published.wait_for(address), address));
   const auto pyramid = pyramid_of_address(address);
@@ -346,15 +349,15 @@ entity_view league_hooks::view_of(const std::string& address) {
           rules->is_assumed, rules->is_withheld_from({}, pyramid)};
 }
 
-void league_hooks::find_named_tenants(const Grant& who, tenant_set tenants,
-                                      std::function<void(tenant_set)> done) {
+void league_hooks::find_named_tenants(const Grant& who, front::tenant_set tenants,
+                                      std::function<void(front::tenant_set)> done) {
   if (is_insider(who, {}))
     return done(std::move(tenants));
   services_.base.queries.post(
     query_pool{}.name, [this, who, tenants, done](const auto& refused) mutable {
       if (refused)
         return done({});
-      directory_reader leagues{services_.directory, consistency::leader, who};
+      directory_reader leagues{services_.directory, front::consistency::leader, who};
       std::erase_if(tenants, [&leagues](const std::string& key) { return !leagues.find(key); });
       done(std::move(tenants));
     });
@@ -365,9 +368,9 @@ bool league_hooks::holds_webhooks(const std::string& tenant) {
   return !terms || (*terms)->has_suspension();
 }
 
-std::shared_ptr<chat_writer> league_hooks::make_chat_writer(const std::string& tenant,
-                                                            const std::string& language,
-                                                            const std::string& topic) {
+std::shared_ptr<front::chat_writer> league_hooks::make_chat_writer(const std::string& tenant,
+                                                                   const std::string& language,
+                                                                   const std::string& topic) {
   return make_league_chat(services_, tenant, language, topic);
 }
 
@@ -402,4 +405,4 @@ void league_hooks::close() {
   services_.rules.close();
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -26,9 +26,9 @@ std::optional<std::string> check_score(const nlohmann::json& score) {
 
 } // namespace
 
-std::span<const required_fields> league_message_rules::required() const {
+std::span<const nodes::required_fields> league_message_rules::required() const {
   // Programs written for 0.1.0 omit the `numbers` when they are 0.
-  static const std::vector<required_fields> all{
+  static const std::vector<nodes::required_fields> all{
     {"touchline.Deduction", {}, {"points"}},
     {"touchline.FixtureRequestAnswer", {"granted"}},
     {"touchline.Money", {"currency"}, {"minor_units"}},
@@ -45,10 +45,10 @@ const google::protobuf::FieldDescriptor* league_message_rules::mask_of(
   return type.FindFieldByName("mask");
 }
 
-std::optional<field_mistake> league_message_rules::check(
+std::optional<nodes::field_mistake> league_message_rules::check(
   const google::protobuf::Message& message) const {
   if (auto wrong = check_time_zones(message))
-    return field_mistake{"time_zone", std::move(*wrong)};
+    return nodes::field_mistake{"time_zone", std::move(*wrong)};
   return std::nullopt;
 }
 
@@ -59,8 +59,8 @@ std::optional<std::string> league_message_rules::flow_begun_by(uint32_t message,
   if (message == season_completed)
     return "Season completed";
   return message == number_of<FixtureListGenerate>
-           ? message_rules::flow_begun_by(message, is_from_entity)
+           ? nodes::message_rules::flow_begun_by(message, is_from_entity)
            : std::nullopt;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -4,16 +4,17 @@
 
 #include "nodes/records/message_rules.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The league's message_rules.
-class league_message_rules final : public message_rules {
+class league_message_rules final : public nodes::message_rules {
 public:
-  std::span<const required_fields> required() const override;
+  std::span<const nodes::required_fields> required() const override;
   const google::protobuf::FieldDescriptor* mask_of(
     const google::protobuf::Descriptor& type) const override;
-  std::optional<field_mistake> check(const google::protobuf::Message& message) const override;
+  std::optional<nodes::field_mistake> check(
+    const google::protobuf::Message& message) const override;
   std::optional<std::string> flow_begun_by(uint32_t message, bool is_from_entity) const override;
 };
 
-} // namespace touchline::nodes
+} // namespace touchline::server

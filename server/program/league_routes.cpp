@@ -19,33 +19,35 @@
 #include <array>
 
 namespace touchline::front {
-
 /// Generated from web/ by cmake/embed_page.cmake.
 std::span<const page_file> league_page_files();
+} // namespace touchline::front
+
+namespace touchline::server {
 
 namespace {
 
-class league_gateway_extension final : public gateway_extension {
+class league_gateway_extension final : public front::gateway_extension {
 public:
-  std::shared_ptr<gateway_hooks> start(gateway& services) const override {
+  std::shared_ptr<front::gateway_hooks> start(front::gateway& services) const override {
     return std::make_shared<league_hooks>(services);
   }
 
-  std::span<const page_file> page() const override { return league_page_files(); }
+  std::span<const front::page_file> page() const override { return front::league_page_files(); }
 
-  bool serves(const message_info& info, const front_configuration& config) const override {
+  bool serves(const message_info& info, const front::front_configuration& config) const override {
     return config.sends_mail || info.descriptor->file()->name() != "messages/league/administration/mail.proto";
   }
 
-  bool offers_sign_up(const front_configuration& config) const override {
-    return nodes::league_settings_in(config.application).hosting.sign_up;
+  bool offers_sign_up(const front::front_configuration& config) const override {
+    return server::league_settings_in(config.application).hosting.sign_up;
   }
 
-  std::span<const event_parameter> event_parameters() const override {
-    constexpr auto mention = event_parameter::selects::mention;
+  std::span<const front::event_parameter> event_parameters() const override {
+    constexpr auto mention = front::event_parameter::selects::mention;
     static constexpr std::array all{
-      event_parameter{"league", "Only events that mention this division", mention},
-      event_parameter{"team", "Only events that mention this team", mention}};
+      front::event_parameter{"league", "Only events that mention this division", mention},
+      front::event_parameter{"team", "Only events that mention this team", mention}};
     return all;
   }
 
@@ -65,7 +67,7 @@ public:
       = "Run football leagues: fixtures, results, tables, teams and accounts. In paths and field "
         "names, `pyramid` is a league (such as `en`) and `league` is one of its divisions (such as "
         "`en.1`). Field names are the same as in the .proto files in messages/.";
-    const route_table routes;
+    const front::route_table routes;
     // Generated clients use the released names of these two schemas.
     auto& schemas = document["components"]["schemas"];
     schemas["MadeLink"] = schemas["Link"];
@@ -94,26 +96,26 @@ public:
 
 } // namespace
 
-} // namespace touchline::front
+} // namespace touchline::server
 
 namespace touchline {
 
 void add_routes(application& app) {
-  front::add_season_queries(app);
-  front::add_schedule_queries(app);
-  front::add_history_queries(app);
-  front::add_person_queries(app);
-  front::add_duplicate_queries(app);
-  front::add_own_account_queries(app);
-  front::add_contact_query(app);
-  front::add_entry_queries(app);
-  front::add_push_query(app);
-  front::add_search_query(app);
-  front::add_usage_queries(app);
-  front::add_money_queries(app);
-  front::add_crawler_routes(app);
-  app.extend<front::gateway_extension>(std::make_shared<front::league_gateway_extension>());
-  front::add_edition_query(app);
+  server::add_season_queries(app);
+  server::add_schedule_queries(app);
+  server::add_history_queries(app);
+  server::add_person_queries(app);
+  server::add_duplicate_queries(app);
+  server::add_own_account_queries(app);
+  server::add_contact_query(app);
+  server::add_entry_queries(app);
+  server::add_push_query(app);
+  server::add_search_query(app);
+  server::add_usage_queries(app);
+  server::add_money_queries(app);
+  server::add_crawler_routes(app);
+  app.extend<front::gateway_extension>(std::make_shared<server::league_gateway_extension>());
+  server::add_edition_query(app);
 }
 
 } // namespace touchline

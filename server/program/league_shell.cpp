@@ -1,21 +1,21 @@
 #include "server/program/league_shell.hpp"
 
 #include "nodes/shell/shell_extension.hpp"
-#include "server/seasons/clash_warnings.hpp"
 #include "server/program/league_families.hpp"
-#include "server/shared/terminal/league_names.hpp"
 #include "server/program/message_examples.hpp"
+#include "server/seasons/clash_warnings.hpp"
+#include "server/shared/terminal/league_names.hpp"
 
 #include <algorithm>
 #include <iterator>
 #include <map>
 
-namespace touchline::shell {
+namespace touchline::server {
 
 namespace {
 
 /// Gives a command of the runtime an example with a league's names.
-void use_league_example(command& x) {
+void use_league_example(shell::command& x) {
   static const std::map<std::string_view, std::string_view> arguments{
     {"actors", "team/en/*"},
     {"at", "team/en/arsenal-fc 12"},
@@ -42,9 +42,9 @@ void use_league_example(command& x) {
         "same --id has no further effect. `help MESSAGE` lists a message's fields.";
 }
 
-class league_shell final : public shell_extension {
+class league_shell final : public shell::shell_extension {
 public:
-  void change_commands(std::vector<command>& all) const override {
+  void change_commands(std::vector<shell::command>& all) const override {
     for (auto& x : all) {
       use_league_example(x);
       if (x.name == "history")
@@ -56,14 +56,14 @@ public:
     std::ranges::move(cup_action_family(), std::back_inserter(all));
   }
 
-  void change_help(help_contents& help) const override {
+  void change_help(shell::help_contents& help) const override {
     const auto acting = std::ranges::find_if(
-      help.groups, [](const command_group& x) { return x.names.front() == "send"; });
+      help.groups, [](const shell::command_group& x) { return x.names.front() == "send"; });
     auto behind = acting->names.begin();
     for (const auto& family : {season_family(), cup_action_family()})
       for (const auto& x : family)
         behind = acting->names.insert(behind + 1, x.name);
-    command_group leagues{"View leagues", {}};
+    shell::command_group leagues{"View leagues", {}};
     for (const auto& family : {league_family(), cup_family()})
       for (const auto& x : family)
         leagues.names.push_back(x.name);
@@ -81,10 +81,10 @@ public:
 
   void review_answer(nodes::league_access& access, const message_info& info,
                      const google::protobuf::Message& sent, std::string& reply) const override {
-    nodes::add_clash_warnings(access, info, sent, reply);
+    server::add_clash_warnings(access, info, sent, reply);
   }
 
-  word_kind kind_of_field(std::string_view name) const override {
+  shell::word_kind kind_of_field(std::string_view name) const override {
     if (name == "league")
       return league_word;
     if (name == "to_league")
@@ -94,10 +94,11 @@ public:
     if (name == "team" || name == "from_team" || name == "to_team" || name == "home"
         || name == "away")
       return team_word;
-    return word_kind::text;
+    return shell::word_kind::text;
   }
 
-  std::vector<std::string> names(session& with, word_kind kind, const std::string& prefix,
+  std::vector<std::string> names(shell::session& with, shell::word_kind kind,
+                                 const std::string& prefix,
                                  const std::string& league) const override {
     return league_names(with, kind, prefix, league);
   }
@@ -105,12 +106,12 @@ public:
 
 } // namespace
 
-} // namespace touchline::shell
+} // namespace touchline::server
 
 namespace touchline {
 
 void add_shell_commands(application& app) {
-  app.extend<shell::shell_extension>(std::make_shared<shell::league_shell>());
+  app.extend<shell::shell_extension>(std::make_shared<server::league_shell>());
 }
 
 } // namespace touchline

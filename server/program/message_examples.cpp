@@ -4,7 +4,7 @@
 #include <array>
 #include <utility>
 
-namespace touchline::shell {
+namespace touchline::server {
 
 std::string_view example_of(std::string_view message) {
   using example = std::pair<std::string_view, std::string_view>;
@@ -241,4 +241,4 @@ std::string_view example_of(std::string_view message) {
   return at == all.end() ? std::string_view{} : at->second;
 }
 
-} // namespace touchline::shell
+} // namespace touchline::server

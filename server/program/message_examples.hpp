@@ -3,9 +3,9 @@
 
 #include <string_view>
 
-namespace touchline::shell {
+namespace touchline::server {
 
 /// What follows `send MESSAGE` on a line of the shell; empty for a message without an example.
 std::string_view example_of(std::string_view message);
 
-} // namespace touchline::shell
+} // namespace touchline::server

@@ -3,8 +3,8 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/privacy/visibility.hpp"
 #include "nodes/security/web_push.hpp"
-#include "server/shared/formats/email_language.hpp"
 #include "server/shared/email/match_text.hpp"
+#include "server/shared/formats/email_language.hpp"
 #include "server/shared/formats/page_address.hpp"
 
 #include <nlohmann/json.hpp>

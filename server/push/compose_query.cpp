@@ -2,19 +2,19 @@
 #include "nodes/access/ask_entity.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/security/sealed_text.hpp"
-#include "server/shared/formats/page_address.hpp"
 #include "server/push/alert_text.hpp"
-#include "server/push/push_target.hpp"
-#include "server/shared/gateway/league_query.hpp"
 #include "server/push/follower_rights.hpp"
 #include "server/push/push_routes.hpp"
+#include "server/push/push_target.hpp"
+#include "server/shared/formats/page_address.hpp"
+#include "server/shared/gateway/league_query.hpp"
 
 #include <algorithm>
 #include <map>
 #include <utility>
 #include <vector>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -40,13 +40,13 @@ public:
 
   tl::expected<PushAlerts, refusal> run() {
     if (league_.is_assumed)
-      return refuse(UNAVAILABLE, records_unavailable());
+      return refuse(UNAVAILABLE, front::records_unavailable());
     PushAlerts out;
     if (!league_.is_suspended)
       for (const auto& device : batch_.devices())
         add_device(device, out);
     if (has_failed_ || !news_.take_failure().empty())
-      return refuse(UNAVAILABLE, records_unavailable());
+      return refuse(UNAVAILABLE, front::records_unavailable());
     return out;
   }
 
@@ -143,7 +143,7 @@ private:
     return out;
   }
 
-  team_alerts refused(const problem& why) {
+  team_alerts refused(const front::problem& why) {
     // One damaged or blocked account must not hold up everybody else's alerts.
     has_failed_ = has_failed_ || why.code == UNAVAILABLE || why.code == OVERLOADED
                   || why.code == DEADLINE_EXCEEDED;
@@ -189,4 +189,4 @@ void add_push_query(application& app) {
   add_league_query<PushCompose>(app, compose_alerts, alert_pool);
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -57,7 +57,7 @@ struct service_replies {
 
 class batch_sender {
 public:
-  batch_sender(const nodes::identity_key& key, const nodes::push_settings& settings,
+  batch_sender(const nodes::identity_key& key, const server::push_settings& settings,
                const push_metrics& metrics, push_memory& memory, const actors::clock& time,
                const std::atomic<bool>& is_stopping)
     : key_{key},
@@ -155,7 +155,7 @@ private:
   }
 
   const nodes::identity_key& key_;
-  const nodes::push_settings& settings_;
+  const server::push_settings& settings_;
   const push_metrics& metrics_;
   push_pauses& pauses_;
   push_tokens& tokens_;
@@ -237,7 +237,7 @@ push_metrics::push_metrics(caf::telemetry::metric_registry& registry)
     dropped{outcome_counter(registry, "dropped")} {}
 
 tl::expected<PushOutcome, refusal> send_alerts(const nodes::task_host& host,
-                                               const nodes::push_settings& settings,
+                                               const server::push_settings& settings,
                                                const push_metrics& metrics, push_memory& memory,
                                                const PushSend& request,
                                                const std::stop_token& stop) {

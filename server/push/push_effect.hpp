@@ -86,7 +86,7 @@ struct push_metrics {
 
 /// Blocks.
 tl::expected<PushOutcome, refusal> send_alerts(const nodes::task_host& host,
-                                               const nodes::push_settings& settings,
+                                               const server::push_settings& settings,
                                                const push_metrics& metrics, push_memory& memory,
                                                const PushSend& request,
                                                const std::stop_token& stop);

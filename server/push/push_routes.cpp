@@ -12,11 +12,11 @@
 #include "nodes/security/base64.hpp"
 #include "nodes/security/sealed_text.hpp"
 #include "nodes/security/web_push.hpp"
-#include "server/shared/formats/email_language.hpp"
-#include "server/push/push_target.hpp"
-#include "server/shared/gateway/league_query.hpp"
 #include "server/push/follower_rights.hpp"
+#include "server/push/push_target.hpp"
 #include "server/quotas/quota_demand.hpp"
+#include "server/shared/formats/email_language.hpp"
+#include "server/shared/gateway/league_query.hpp"
 #include "server/shared/gateway/moved_teams.hpp"
 #include "server/shared/settings/league_settings.hpp"
 
@@ -24,7 +24,7 @@
 #include <sstream>
 #include <vector>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -32,20 +32,20 @@ constexpr std::string_view receipt_purpose = "touchline push receipt 1";
 constexpr std::string_view renewal_purpose = "touchline push renewal 1";
 
 constexpr std::array alert_fields{
-  credential_field{"endpoint", "string", true, "The URL of the browser's push subscription"},
-  credential_field{"p256dh", "string", true, "Its public key, as Base64 for URLs"},
-  credential_field{"auth", "string", true, "Its authentication secret, as Base64 for URLs"},
-  credential_field{"language", "string", false, "The language of the alerts, such as de"},
-  credential_field{"pyramid", "string", false, "The key of the team's league"},
-  credential_field{"team", "string", false, "The team's key"},
-  credential_field{"key", "string", false, "A team link's key, instead of pyramid and team"},
-  credential_field{
+  front::credential_field{"endpoint", "string", true, "The URL of the browser's push subscription"},
+  front::credential_field{"p256dh", "string", true, "Its public key, as Base64 for URLs"},
+  front::credential_field{"auth", "string", true, "Its authentication secret, as Base64 for URLs"},
+  front::credential_field{"language", "string", false, "The language of the alerts, such as de"},
+  front::credential_field{"pyramid", "string", false, "The key of the team's league"},
+  front::credential_field{"team", "string", false, "The team's key"},
+  front::credential_field{"key", "string", false, "A team link's key, instead of pyramid and team"},
+  front::credential_field{
     "renewal", "string", false,
     "From an earlier response, instead of pyramid, team, key and a token. It moves "
     "that subscription to this endpoint, and ends the old endpoint's alerts in the league"}};
 constexpr std::array receipt_fields{
-  credential_field{"receipt", "string", true, "The receipt for the subscription"},
-  credential_field{
+  front::credential_field{"receipt", "string", true, "The receipt for the subscription"},
+  front::credential_field{
     "renewal", "string", false,
     "A secret that moves the subscription to a new endpoint. Cancelling does not need it"}};
 
@@ -55,26 +55,26 @@ std::string unpadded_key(const nlohmann::json& body, const char* field) {
   return text.substr(0, text.find('='));
 }
 
-tl::expected<push::target, problem> read_push_target(const nlohmann::json& body,
-                                                     const http_request& request,
-                                                     const nodes::push_settings& settings) {
+tl::expected<push::target, front::problem> read_push_target(const nlohmann::json& body,
+                                                            const front::http_request& request,
+                                                            const push_settings& settings) {
   const auto url = settings.allowed_url(body.value("endpoint", ""));
   if (!url)
-    return tl::unexpected{wrong(INVALID_ARGUMENT,
-                                phrase("push.unknown-service",
-                                       "This server does not send alerts to your browser's push "
-                                       "service. Try Chrome, Edge, Firefox or Safari."),
-                                "endpoint")};
-  const auto site = parse_webhook_url(request.header("origin"));
+    return tl::unexpected{front::wrong(
+      INVALID_ARGUMENT,
+      phrase("push.unknown-service", "This server does not send alerts to your browser's push "
+                                     "service. Try Chrome, Edge, Firefox or Safari."),
+      "endpoint")};
+  const auto site = front::parse_webhook_url(request.header("origin"));
   push::target out{url->text(), unpadded_key(body, "p256dh"), unpadded_key(body, "auth"),
                    site && site->is_https ? "https://" + site->where.host : std::string{}};
   const bool has_key = nodes::is_push_public_key(nodes::from_base64(out.public_key).value_or(""));
   if (!has_key || nodes::from_base64(out.secret).value_or("").size() != nodes::push_secret_bytes)
     return tl::unexpected{
-      wrong(INVALID_ARGUMENT,
-            phrase("push.invalid-keys",
-                   "The browser's keys are not valid. Turn alerts off and on again."),
-            has_key ? "auth" : "p256dh")};
+      front::wrong(INVALID_ARGUMENT,
+                   phrase("push.invalid-keys",
+                          "The browser's keys are not valid. Turn alerts off and on again."),
+                   has_key ? "auth" : "p256dh")};
   return out;
 }
 
@@ -82,7 +82,7 @@ tl::expected<push::target, problem> read_push_target(const nlohmann::json& body,
 uint32_t network_group_of(const nodes::identity_key& key, const std::string& pyramid,
                           const std::string& peer) {
   constexpr uint32_t byte_values = 256;
-  const auto hash = key.sign("touchline push network 1", pyramid + ' ' + own_network(peer));
+  const auto hash = key.sign("touchline push network 1", pyramid + ' ' + front::own_network(peer));
   return static_cast<uint8_t>(hash[0]) * byte_values + static_cast<uint8_t>(hash[1]) + 1;
 }
 
@@ -92,63 +92,64 @@ public:
   explicit push_handler(league_services& services)
     : services_{services},
       base_{services.base},
-      settings_{nodes::league_settings_in(base_.config.application).push},
+      settings_{league_settings_in(base_.config.application).push},
       public_key_{settings_.enabled ? nodes::vapid_public_key(base_.key) : std::string{}} {}
 
-  void serve_key(const shared_exchange& x) const {
-    x->respond(json_response({{"key", public_key_}}));
+  void serve_key(const front::shared_exchange& x) const {
+    x->respond(front::json_response({{"key", public_key_}}));
   }
 
-  http_response subscribe(const exchange& x) {
+  front::http_response subscribe(const front::exchange& x) {
     if (!settings_.enabled)
-      return response_of(
-        wrong(CONFLICT, phrase("push.disabled", "This server does not send alerts. Add the team's "
-                                                "fixtures to your calendar instead.")));
-    const auto body = read_credentials(alert_fields, x.request);
+      return front::response_of(front::wrong(
+        CONFLICT, phrase("push.disabled", "This server does not send alerts. Add the team's "
+                                          "fixtures to your calendar instead.")));
+    const auto body = front::read_credentials(alert_fields, x.request);
     if (!body)
-      return response_of(body.error());
+      return front::response_of(body.error());
     const auto to = read_push_target(*body, x.request, settings_);
     if (!to)
-      return response_of(to.error());
-    if (const auto why = take(by_ip_address_, own_network(x.request.peer)))
-      return response_of(*why);
+      return front::response_of(to.error());
+    if (const auto why = take(by_ip_address_, front::own_network(x.request.peer)))
+      return front::response_of(*why);
     const auto renewal = body->value("renewal", "");
     auto wanted = renewal.empty() ? admit_new(x, *body) : admit_renewal(renewal);
     if (!wanted)
-      return response_of(wanted.error());
+      return front::response_of(wanted.error());
     auto& device = *wanted->mutable_device();
     const auto old_device = device.device();
     device.set_device(push::opaque_id(base_.key, to->endpoint + ' ' + to->secret));
     if (renewal.empty() || body->contains("language"))
       device.set_language(mail::language_tagged(body->value("language", "")).tag);
     if (const auto why = store(*wanted, *to, old_device))
-      return response_of(*why);
+      return front::response_of(*why);
     const auto& follow = device.follows(0);
     const auto receipt
       = wanted->pyramid() + ' ' + follow.team() + ' ' + device.device() + ' ' + follow.follow();
     // The renewal is complete in itself, because an endpoint that has expired is no longer stored.
-    return json_response(
+    return front::json_response(
       {{"receipt", nodes::seal_text(base_.key, receipt_purpose, receipt)},
        {"renewal", nodes::seal_text(base_.key, renewal_purpose, wanted->SerializeAsString())}});
   }
 
   /// Needs no rights, so that it works after they have been lost.
-  http_response unsubscribe(const exchange& x) const {
-    const auto body = read_credentials(receipt_fields, x.request);
+  front::http_response unsubscribe(const front::exchange& x) const {
+    const auto body = front::read_credentials(receipt_fields, x.request);
     if (!body)
-      return response_of(body.error());
+      return front::response_of(body.error());
     const auto receipt = nodes::unseal_text(base_.key, receipt_purpose, body->value("receipt", ""));
     if (!receipt)
-      return json_response({{"removed", false}});
+      return front::json_response({{"removed", false}});
     team_place first;
     PushUnsubscribe message;
     std::istringstream{*receipt} >> first.pyramid >> first.team >> *message.mutable_device()
       >> *message.mutable_follow();
     const auto places = places_of(first);
     if (!places && places.error().code != NOT_FOUND)
-      return response_of(places.error());
+      return front::response_of(places.error());
     const auto removed = remove(places.value_or(std::vector{first}), std::move(message));
-    return removed ? json_response({{"removed", *removed}}) : response_of(removed.error());
+    return removed ? front::json_response({{"removed", *removed}})
+                   : front::response_of(removed.error());
   }
 
 private:
@@ -159,11 +160,13 @@ private:
       *base_.client_for({.account = {}, .from = "match alerts"}), message);
   }
 
-  std::optional<problem> take(rate_limiter& limiter, const std::string& caller) const {
+  std::optional<front::problem> take(front::rate_limiter& limiter,
+                                     const std::string& caller) const {
     const auto wait_ms = limiter.take(caller, base_.time.steady_ms());
     if (wait_ms == 0)
       return std::nullopt;
-    auto why = wrong(OVERLOADED, phrase("push.too-many-requests",
+    auto why
+      = front::wrong(OVERLOADED, phrase("push.too-many-requests",
                                         "Too many people are turning on alerts at the moment. Try "
                                         "again in a few minutes."));
     why.retry_after_ms = wait_ms;
@@ -171,8 +174,8 @@ private:
   }
 
   /// A subscription to one team, as yet without the device's ID and address.
-  tl::expected<PushSubscribe, problem> admit_new(const exchange& x,
-                                                 const nlohmann::json& body) const {
+  tl::expected<PushSubscribe, front::problem> admit_new(const front::exchange& x,
+                                                        const nlohmann::json& body) const {
     PushSubscribe out;
     auto& follow = *out.mutable_device()->add_follows();
     const auto link = body.value("key", "");
@@ -188,15 +191,15 @@ private:
   }
 
   /// The earlier subscription, with the rights that its link or session has now.
-  tl::expected<PushSubscribe, problem> admit_renewal(const std::string& renewal) const {
+  tl::expected<PushSubscribe, front::problem> admit_renewal(const std::string& renewal) const {
     PushSubscribe out;
     if (!out.ParseFromString(nodes::unseal_text(base_.key, renewal_purpose, renewal).value_or(""))
         || out.device().follows_size() != 1)
       return tl::unexpected{
-        wrong(INVALID_ARGUMENT,
-              phrase("push.invalid-renewal",
-                     "These alerts cannot be renewed. Turn alerts off and on again."),
-              "renewal")};
+        front::wrong(INVALID_ARGUMENT,
+                     phrase("push.invalid-renewal",
+                            "These alerts cannot be renewed. Turn alerts off and on again."),
+                     "renewal")};
     auto& follow = *out.mutable_device()->mutable_follows(0);
     if (!follow.sealed_link().empty()) {
       const auto link = nodes::unseal_text(base_.key, push::link_purpose, follow.sealed_link());
@@ -219,13 +222,14 @@ private:
     return out;
   }
 
-  tl::expected<team_place, problem> admit_reader(const exchange& x, const nlohmann::json& body,
-                                                 PushFollow& follow) const {
+  tl::expected<team_place, front::problem> admit_reader(const front::exchange& x,
+                                                        const nlohmann::json& body,
+                                                        PushFollow& follow) const {
     team_place place{std::string{pyramid_of(body.value("pyramid", ""))}, body.value("team", "")};
     if (const auto why = check_key(field_names::league_key, place.pyramid))
-      return tl::unexpected{wrong(INVALID_ARGUMENT, *why, "pyramid")};
+      return tl::unexpected{front::wrong(INVALID_ARGUMENT, *why, "pyramid")};
     if (const auto why = check_key(field_names::team_key, place.team))
-      return tl::unexpected{wrong(INVALID_ARGUMENT, *why, "team")};
+      return tl::unexpected{front::wrong(INVALID_ARGUMENT, *why, "team")};
     const auto who = rights_of_request(services_, x);
     if (!who)
       return tl::unexpected{who.error()};
@@ -236,7 +240,8 @@ private:
     return place;
   }
 
-  tl::expected<team_place, problem> admit_link(const std::string& key, PushFollow& follow) const {
+  tl::expected<team_place, front::problem> admit_link(const std::string& key,
+                                                      PushFollow& follow) const {
     follow.set_sealed_link(nodes::seal_text(base_.key, push::link_purpose, key));
     return wait_for_team_link(services_, key).and_then([this](const shared_team& x) {
       return read_shared_fixtures(services_, x.maker, x.place).map([&x](const shared_fixtures&) {
@@ -246,12 +251,12 @@ private:
   }
 
   /// A team's league and key, followed by those that it has moved to.
-  tl::expected<std::vector<team_place>, problem> places_of(const team_place& first) const {
+  tl::expected<std::vector<team_place>, front::problem> places_of(const team_place& first) const {
     std::vector<team_place> out;
     for (std::optional next{team_request(first.pyramid, first.team)}; next;) {
       const auto team = ask(*next);
       if (!team)
-        return tl::unexpected{problem_of(team.error())};
+        return tl::unexpected{front::problem_of(team.error())};
       out.push_back({std::string{pyramid_of(next->league())}, next->team()});
       next = moved_team(*team, static_cast<int>(out.size()) - 1);
     }
@@ -259,8 +264,8 @@ private:
   }
 
   /// `old_device` is the ID of the device that it replaces, if any.
-  std::optional<problem> store(PushSubscribe message, const push::target& to,
-                               const std::string& old_device) {
+  std::optional<front::problem> store(PushSubscribe message, const push::target& to,
+                                      const std::string& old_device) {
     auto& device = *message.mutable_device();
     const auto places = places_of({message.pyramid(), device.follows(0).team()});
     if (!places)
@@ -270,9 +275,9 @@ private:
       return why;
     // Visitors must not learn about the league's quotas or suspension.
     if (services_.writes.check_room({}, place.pyramid, {}))
-      return wrong(CONFLICT,
-                   phrase("push.not-accepting", "This league cannot turn on alerts at the "
-                                                "moment. Try again tomorrow."));
+      return front::wrong(CONFLICT,
+                          phrase("push.not-accepting", "This league cannot turn on alerts at the "
+                                                       "moment. Try again tomorrow."));
     // This comes first, so that the new device has room in a league that is full.
     if (!old_device.empty() && old_device != device.device()) {
       PushUnsubscribe ended;
@@ -286,7 +291,7 @@ private:
     const auto done = ask(message);
     if (done)
       return std::nullopt;
-    auto why = problem_of(done.error());
+    auto why = front::problem_of(done.error());
     if (why.detail.code() == "push.league-full")
       ++services_.push_league_refusals;
     if (why.detail.code() == "push.network-full")
@@ -295,54 +300,56 @@ private:
   }
 
   /// Whether any of the leagues had the subscription.
-  tl::expected<bool, problem> remove(const std::vector<team_place>& places,
-                                     PushUnsubscribe message) const {
+  tl::expected<bool, front::problem> remove(const std::vector<team_place>& places,
+                                            PushUnsubscribe message) const {
     bool is_removed = false;
     for (const auto& place : places) {
       message.set_pyramid(place.pyramid);
       const auto done = ask(message);
       if (!done && done.error().code != NOT_FOUND)
-        return tl::unexpected{problem_of(done.error())};
+        return tl::unexpected{front::problem_of(done.error())};
       is_removed = is_removed || done.has_value();
     }
     return is_removed;
   }
 
   league_services& services_;
-  gateway& base_;
-  const nodes::push_settings& settings_;
+  front::gateway& base_;
+  const push_settings& settings_;
   const std::string public_key_;
-  rate_limiter by_ip_address_{max_push_requests_per_ip_address, std::chrono::hours{1}};
-  rate_limiter by_league_{max_push_requests_per_league, std::chrono::hours{1}};
+  front::rate_limiter by_ip_address_{max_push_requests_per_ip_address, std::chrono::hours{1}};
+  front::rate_limiter by_league_{max_push_requests_per_league, std::chrono::hours{1}};
 };
 
 } // namespace
 
-void add_push_routes(route_list& routes, league_services& services) {
-  using json_schema::object_of;
+void add_push_routes(front::route_list& routes, league_services& services) {
+  using front::json_schema::object_of;
   const auto handler = std::make_shared<push_handler>(services);
   auto& pool = services.base.queries.queue_of(query_pool{}.name);
-  const named_schema key{
+  const front::named_schema key{
     "AlertKey",
-    object_of({{"key", json_schema::text("Base64 for URLs. Empty if alerts are turned off.")}})};
-  const named_schema receipt{"AlertReceipt", credentials_schema(receipt_fields)};
-  const auto removed = json_schema::flag("False if the alerts were already off.");
+    object_of(
+      {{"key", front::json_schema::text("Base64 for URLs. Empty if alerts are turned off.")}})};
+  const front::named_schema receipt{"AlertReceipt", front::credentials_schema(receipt_fields)};
+  const auto removed = front::json_schema::flag("False if the alerts were already off.");
   routes.add({"GET", "/v1/alerts/key", "alerts.key", permission::anyone,
               std::bind_front(&push_handler::serve_key, handler),
-              route_description{.summary = "Get the server's public key for Web Push (VAPID)",
-                                .response = key}});
-  routes.add({"POST", "/v1/alerts/subscription", "alerts.subscribe", permission::anyone,
-              on_queue(pool, std::bind_front(&push_handler::subscribe, handler)),
-              route_description{.summary = "Turn on or renew a browser's alerts for a team. A "
-                                           "private league needs a token or a team link",
-                                .request = {"AlertRequest", credentials_schema(alert_fields)},
-                                .response = receipt}});
+              front::route_description{
+                .summary = "Get the server's public key for Web Push (VAPID)", .response = key}});
   routes.add(
-    {"POST", "/v1/alerts/cancellation", "alerts.cancel", permission::anyone,
-     on_queue(pool, std::bind_front(&push_handler::unsubscribe, handler)),
-     route_description{.summary = "Turn off a browser's alerts for a team",
-                       .request = receipt,
-                       .response = {"AlertCancellation", object_of({{"removed", removed}})}}});
+    {"POST", "/v1/alerts/subscription", "alerts.subscribe", permission::anyone,
+     front::on_queue(pool, std::bind_front(&push_handler::subscribe, handler)),
+     front::route_description{.summary = "Turn on or renew a browser's alerts for a team. A "
+                                         "private league needs a token or a team link",
+                              .request = {"AlertRequest", front::credentials_schema(alert_fields)},
+                              .response = receipt}});
+  routes.add({"POST", "/v1/alerts/cancellation", "alerts.cancel", permission::anyone,
+              front::on_queue(pool, std::bind_front(&push_handler::unsubscribe, handler)),
+              front::route_description{
+                .summary = "Turn off a browser's alerts for a team",
+                .request = receipt,
+                .response = {"AlertCancellation", object_of({{"removed", removed}})}}});
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -6,16 +6,16 @@
 
 #include <cstdint>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// New and renewed subscriptions in an hour, at each gateway.
 inline constexpr uint32_t max_push_requests_per_ip_address = 120;
 inline constexpr uint32_t max_push_requests_per_league = 2'000;
 
 /// Turning alerts on and off. `services` must outlive the routes.
-void add_push_routes(route_list& routes, league_services& services);
+void add_push_routes(front::route_list& routes, league_services& services);
 
 /// push.compose.
 void add_push_query(application& app);
 
-} // namespace touchline::front
+} // namespace touchline::server

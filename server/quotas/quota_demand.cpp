@@ -14,13 +14,13 @@
 
 #include <algorithm>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
 /// Has one `add` for each command that can use a quota.
 struct demand_reader {
-  const nodes::league_inventory& present;
+  const league_inventory& present;
   quota_demand out = {};
 
   void add_team(const auto& x) {
@@ -136,7 +136,7 @@ struct counted_change {
   bool exceeds() const { return limit > 0 && added > 0 && total() > limit; }
 };
 
-void count_team_changes(const quota_demand& demand, const nodes::league_inventory& league,
+void count_team_changes(const quota_demand& demand, const league_inventory& league,
                         counted_change& teams, counted_change& players) {
   teams.added += std::ranges::count_if(
     demand.teams, [&league](const auto& key) { return !league.teams.contains(key); });
@@ -155,14 +155,13 @@ bool may_use_quotas(const message_info& info) {
 }
 
 quota_demand demand_of(const message_info& info, const google::protobuf::Message& command,
-                       const nodes::league_inventory& league) {
+                       const league_inventory& league) {
   demand_reader reader{league};
   counted_commands::add(reader, info.number, command);
   return std::move(reader.out);
 }
 
-std::optional<refusal> check_demand(const quota_demand& demand,
-                                    const nodes::league_inventory& league,
+std::optional<refusal> check_demand(const quota_demand& demand, const league_inventory& league,
                                     const LeagueQuotas& quotas) {
   counted_change teams{quotas.teams(), league.present_teams};
   counted_change players{quotas.players(), league.players, demand.players};
@@ -208,4 +207,4 @@ std::optional<refusal> check_demand(const quota_demand& demand,
   return std::nullopt;
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

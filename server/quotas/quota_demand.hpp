@@ -5,7 +5,7 @@
 #include "messages/runtime/catalogue.hpp"
 #include "server/quotas/usage_view.hpp"
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// Keys that the league has already add nothing, so a league that is above a quota can go on using
 /// what it has.
@@ -24,11 +24,10 @@ struct quota_demand {
 bool may_use_quotas(const message_info& info);
 
 quota_demand demand_of(const message_info& info, const google::protobuf::Message& command,
-                       const nodes::league_inventory& league);
+                       const league_inventory& league);
 
 /// Refuses a demand for which one of the quotas has no room.
-std::optional<refusal> check_demand(const quota_demand& demand,
-                                    const nodes::league_inventory& league,
+std::optional<refusal> check_demand(const quota_demand& demand, const league_inventory& league,
                                     const LeagueQuotas& quotas);
 
-} // namespace touchline::front
+} // namespace touchline::server

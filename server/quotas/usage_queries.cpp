@@ -4,13 +4,13 @@
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "nodes/security/password.hpp"
+#include "server/quotas/usage_view.hpp"
 #include "server/shared/gateway/league_query.hpp"
 #include "server/shared/gateway/route_groups.hpp"
-#include "server/quotas/usage_view.hpp"
 
 #include <algorithm>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -43,7 +43,7 @@ LeagueUsage usage_of(const listed_league& listed, const league_query& query) {
     *out.mutable_quotas() = actors::effective_quotas(**terms, records.configured());
   }
   auto& used = *out.mutable_used();
-  const auto league = nodes::read_inventory(query.current.views(), listed.pyramid);
+  const auto league = read_inventory(query.current.views(), listed.pyramid);
   if (league) {
     used.set_teams(league->present_teams);
     used.set_competitions(league->competitions);
@@ -51,7 +51,7 @@ LeagueUsage usage_of(const listed_league& listed, const league_query& query) {
     used.set_accounts(static_cast<uint32_t>(league->accounts.size()));
     add_league_contact(league->accounts, out);
   }
-  const auto stored = nodes::read_storage_usage(query.current.views(), listed.pyramid);
+  const auto stored = read_storage_usage(query.current.views(), listed.pyramid);
   if (stored) {
     used.set_storage_bytes(stored->bytes());
     out.set_last_activity_ms(stored->last_activity_ms());
@@ -65,7 +65,7 @@ LeagueUsage usage_of(const listed_league& listed, const league_query& query) {
 }
 
 query_result<UsageGet> get_usage(const UsageGet& asked, const league_query& query) {
-  directory_reader leagues{query.services.directory, consistency::leader, query.who};
+  directory_reader leagues{query.services.directory, front::consistency::leader, query.who};
   const auto found = leagues.find(pyramid_of(asked.pyramid()));
   if (const auto& failure = leagues.failure())
     return tl::unexpected{*failure};
@@ -82,14 +82,14 @@ query_result<UsageList> list_usage(const UsageList& asked, const league_query& q
     return query.invalid("limit",
                          "The limit must be at most " + std::to_string(max_usage_rows) + '.');
   const size_t limit = asked.limit() == 0 ? default_usage_rows : asked.limit();
-  const auto words = nodes::searchable_words(asked.search());
+  const auto words = searchable_words(asked.search());
   const auto matches = [&](const listed_league& x) {
     return x.pyramid != asked.after() && (x.is_suspended || !asked.suspended())
            && (x.pyramid.find(asked.search()) != std::string::npos
                || (!words.empty() && x.words.find(words.substr(1)) != std::string::npos));
   };
   std::vector<directory_reader::shared_league> found;
-  directory_reader leagues{query.services.directory, consistency::leader, query.who};
+  directory_reader leagues{query.services.directory, front::consistency::leader, query.who};
   leagues.each(asked.after(), [&](const directory_reader::shared_league& x) {
     if (matches(*x))
       found.push_back(x);
@@ -114,7 +114,7 @@ void add_usage_queries(application& app) {
   add_league_query<UsageList>(app, list_usage, league_pool);
 }
 
-void note_hosting_command(league_services& services, const exchange& x) {
+void note_hosting_command(league_services& services, const front::exchange& x) {
   const auto& info = *x.where.found->info;
   if (info.receivers.front().kind != actors::league_hosting::kind)
     return;
@@ -131,4 +131,4 @@ void note_hosting_command(league_services& services, const exchange& x) {
                            std::move(release), [](const answer&, int64_t) {});
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -11,7 +11,7 @@
 
 #include <algorithm>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -46,15 +46,16 @@ tl::expected<detail::encoded_rows, refusal> storage_usage_rows(const storage::st
   StorageUsageRow row;
   return from.last_position(address)
     .and_then([&](uint64_t last) {
-      return read_whole_stream(from, address, 1, [&](uint64_t position, std::string_view bytes) {
-        row.set_bytes(row.bytes() + bytes.size());
-        if (position + activity_records <= last)
+      return nodes::read_whole_stream(
+        from, address, 1, [&](uint64_t position, std::string_view bytes) {
+          row.set_bytes(row.bytes() + bytes.size());
+          if (position + activity_records <= last)
+            return true;
+          if (Record x; x.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))
+                        && !x.event().empty() && !x.cause().by().account().empty())
+            row.set_last_activity_ms(x.cause().time_ms());
           return true;
-        if (Record x; x.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))
-                      && !x.event().empty() && !x.cause().by().account().empty())
-          row.set_last_activity_ms(x.cause().time_ms());
-        return true;
-      });
+        });
     })
     .map([&row] {
       return detail::view_adapter<StorageUsageRow>::encode({{"entity", row}});
@@ -114,7 +115,7 @@ tl::expected<league_inventory, refusal> read_inventory(view_reader& views,
   };
   return views.each(team_usage_view, {.prefix = pyramid, .limit = max_page_rows}, add_team)
     .and_then([&] {
-      return views.each(account_view, {.prefix = pyramid + '/', .limit = max_page_rows},
+      return views.each(nodes::account_view, {.prefix = pyramid + '/', .limit = max_page_rows},
                         add_account);
     })
     .map([&out] { return std::move(out); });
@@ -132,4 +133,4 @@ tl::expected<StorageUsageRow, refusal> read_storage_usage(view_reader& views,
     .map([&out] { return out; });
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

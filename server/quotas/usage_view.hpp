@@ -9,7 +9,7 @@
 #include <map>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 void add_usage_views(application& app);
 
@@ -33,4 +33,4 @@ tl::expected<league_inventory, refusal> read_inventory(view_reader& views,
 tl::expected<StorageUsageRow, refusal> read_storage_usage(view_reader& views,
                                                           const std::string& pyramid);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

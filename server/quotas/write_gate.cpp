@@ -12,13 +12,13 @@
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
-#include "server/shared/gateway/league_problems.hpp"
 #include "server/quotas/quota_demand.hpp"
+#include "server/shared/gateway/league_problems.hpp"
 
 #include <algorithm>
 #include <array>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -28,7 +28,7 @@ constexpr uint64_t quota_megabyte = 1'000'000;
 constexpr uint64_t assumed_change_bytes = 64'000;
 
 /// People can always protect their accounts, take their data and have it erased.
-bool is_always_accepted(const exchange& x) {
+bool is_always_accepted(const front::exchange& x) {
   if (const auto* update = dynamic_cast<const AccountUpdate*>(x.message.get()))
     return update->suspended();
   static constexpr auto all = std::to_array<std::string_view>(
@@ -41,48 +41,48 @@ bool is_always_accepted(const exchange& x) {
 
 /// False for changes that remove something or restrict access. An import checks for itself, because
 /// its route also undoes imports.
-bool needs_storage(const exchange& x) {
+bool needs_storage(const front::exchange& x) {
   static constexpr auto others = std::to_array<std::string_view>(
     {"account.invite", "account.update", "league.update", "person.merge", "retention.set",
      "season.import", "team.merge", "team.withdraw", "transfer.out"});
   return x.request.method != "DELETE" && std::ranges::count(others, x.operation) == 0;
 }
 
-bool is_counted(const exchange& x) {
+bool is_counted(const front::exchange& x) {
   return x.message && may_use_quotas(*x.where.found->info);
 }
 
-std::string league_changed_by(const exchange& x) {
+std::string league_changed_by(const front::exchange& x) {
   auto query = x.request.query;
   auto key = x.path.field("pyramid");
   if (key.empty())
     key = tenant_of_account(x.holder->account());
   if (key.empty())
-    key = take_parameter(query, "tenant");
+    key = front::take_parameter(query, "tenant");
   return std::string{pyramid_of(key)};
 }
 
 } // namespace
 
-write_gate::write_gate(gateway& runtime, hosting_records& records)
+write_gate::write_gate(front::gateway& runtime, hosting_records& records)
   : runtime_{runtime},
     records_{records},
     checks_{runtime.pools.tenants.add_queue("quota-checks", max_waiting_quota_checks,
                                             max_quota_threads)} {}
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
-void write_gate::admit_command(const shared_exchange& x, std::function<void()> then) {
+void write_gate::admit_command(const front::shared_exchange& x, std::function<void()> then) {
   if (records_.is_unused())
     return then();
   const auto address = catalogue_data::first_address_of(*x->where.found->info, *x->message);
   admit(x, address ? policy().tenant_of(*address) : std::string{}, std::move(then));
 }
 
-void write_gate::guard(route_list& routes) {
+void write_gate::guard(front::route_list& routes) {
   for (auto& route : routes.all) {
     if (route.method == "GET" || route.allowed != permission::signed_in)
       continue;
-    route.handle = [this, handle = route.handle](const shared_exchange& x) {
+    route.handle = [this, handle = route.handle](const front::shared_exchange& x) {
       const auto pyramid = league_changed_by(*x);
       // The route refuses them, and they must not learn the reason for a suspension.
       if (!is_insider(*x->holder, pyramid))
@@ -92,7 +92,7 @@ void write_gate::guard(route_list& routes) {
   }
 }
 
-void write_gate::admit(const shared_exchange& x, const std::string& pyramid,
+void write_gate::admit(const front::shared_exchange& x, const std::string& pyramid,
                        std::function<void()> then) {
   if (pyramid.empty() || x->holder->role() == OPERATOR || is_always_accepted(*x))
     return then();
@@ -102,7 +102,7 @@ void write_gate::admit(const shared_exchange& x, const std::string& pyramid,
     if ((*terms)->has_suspension()) {
       ++suspended_;
       return x->refuse(
-        wrong(FORBIDDEN, no_changes_while_suspended((*terms)->suspension().reason())));
+        front::wrong(FORBIDDEN, no_changes_while_suspended((*terms)->suspension().reason())));
     }
     change wanted{x, actors::effective_quotas(**terms, records_.configured()), then};
     if (!needs_storage(*x) || surely_fits(pyramid, wanted))
@@ -112,7 +112,7 @@ void write_gate::admit(const shared_exchange& x, const std::string& pyramid,
       return then();
     enqueue(pyramid, std::move(wanted));
   };
-  records_.find(pyramid, consistency::leader, std::move(decide));
+  records_.find(pyramid, front::consistency::leader, std::move(decide));
 }
 
 bool write_gate::surely_fits(const std::string& pyramid, const change& wanted) {
@@ -132,7 +132,7 @@ void write_gate::enqueue(const std::string& pyramid, change wanted) {
   if (entry->second.size() >= max_waiting_quota_checks) {
     lock.unlock();
     ++overloaded_;
-    return wanted.x->refuse(wrong(OVERLOADED, server_busy()));
+    return wanted.x->refuse(front::wrong(OVERLOADED, front::server_busy()));
   }
   entry->second.push_back(std::move(wanted));
   lock.unlock();
@@ -154,7 +154,7 @@ void write_gate::check_next(const std::string& pyramid) {
     if (checks_.post([this, pyramid, wanted] { check(pyramid, wanted); }))
       return;
     ++overloaded_;
-    wanted.x->refuse(wrong(OVERLOADED, server_busy()));
+    wanted.x->refuse(front::wrong(OVERLOADED, front::server_busy()));
   }
 }
 
@@ -162,12 +162,12 @@ void write_gate::check(const std::string& pyramid, const change& wanted) {
   auto& x = *wanted.x;
   auto why = check_storage(pyramid, wanted.quotas);
   if (!why && is_counted(x)) {
-    const auto league = nodes::read_inventory(*runtime_.views.reader(), pyramid);
+    const auto league = read_inventory(*runtime_.views.reader(), pyramid);
     why = league ? check_demand(demand_of(*x.where.found->info, *x.message, *league), *league,
                                 wanted.quotas)
                  : league.error();
     // The next check waits for this answer, so that two requests cannot both take the last place.
-    x.reply = [this, pyramid, reply = std::move(x.reply)](http_response out) {
+    x.reply = [this, pyramid, reply = std::move(x.reply)](front::http_response out) {
       check_next(pyramid);
       reply(std::move(out));
     };
@@ -178,24 +178,24 @@ void write_gate::check(const std::string& pyramid, const change& wanted) {
     return wanted.then();
   const auto repeated = is_repeated(x);
   if (!repeated)
-    return x.refuse(problem_of(repeated.error()));
+    return x.refuse(front::problem_of(repeated.error()));
   if (*repeated)
     return wanted.then();
   if (why->code == FORBIDDEN)
     ++over_quota_;
-  x.refuse(problem_of(*why));
+  x.refuse(front::problem_of(*why));
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 /// A command that used the last of a quota gets its original answer when it is sent again.
-tl::expected<bool, refusal> write_gate::is_repeated(const exchange& x) const {
+tl::expected<bool, refusal> write_gate::is_repeated(const front::exchange& x) const {
   if (!x.message || x.request.header("idempotency-key").empty())
     return false;
-  const auto id = command_id(x.request);
+  const auto id = front::command_id(x.request);
   const auto address = catalogue_data::first_address_of(*x.where.found->info, *x.message);
   if (!id || !address)
     return false;
-  if (const auto written = wait_for_records(runtime_.access, *address); !written)
+  if (const auto written = front::wait_for_records(runtime_.access, *address); !written)
     return tl::unexpected{written.error()};
   const auto& store = runtime_.access.store();
   const auto position = store.find_command(*address, *id).value_or(std::nullopt);
@@ -212,8 +212,8 @@ std::optional<refusal> write_gate::check_storage(const std::string& pyramid,
     return std::nullopt;
   // Results can still be entered while some partition has no leader.
   const auto used = runtime_.access.partition_without_leader()
-                      ? refuse(UNAVAILABLE, records_unavailable())
-                      : nodes::read_storage_usage(*runtime_.views.reader(), pyramid);
+                      ? refuse(UNAVAILABLE, front::records_unavailable())
+                      : read_storage_usage(*runtime_.views.reader(), pyramid);
   const auto bytes = used ? used->bytes() : 0;
   const std::lock_guard lock{mutex_};
   estimates_.put(pyramid, {bytes, runtime_.time.steady_ms()});
@@ -250,7 +250,7 @@ std::optional<refusal> write_gate::check_room(const Grant& who, const std::strin
   const auto quotas = actors::effective_quotas(**terms, records_.configured());
   if (!actors::has_limits(quotas))
     return std::nullopt;
-  const auto league = nodes::read_inventory(*runtime_.views.reader(), pyramid);
+  const auto league = read_inventory(*runtime_.views.reader(), pyramid);
   if (!league)
     return league.error();
   auto why = check_demand(demand, *league, quotas);
@@ -274,4 +274,4 @@ void write_gate::show_metrics(caf::actor_system& system) const {
                     overloaded_);
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

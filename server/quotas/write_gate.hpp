@@ -10,7 +10,7 @@
 #include <map>
 #include <mutex>
 
-namespace touchline::front {
+namespace touchline::server {
 
 struct quota_demand;
 
@@ -27,13 +27,13 @@ inline constexpr std::size_t max_storage_estimates = 8'192;
 class write_gate {
 public:
   /// The arguments must outlive it, and the gateway must close before it is destroyed.
-  write_gate(gateway& runtime, hosting_records& records);
+  write_gate(front::gateway& runtime, hosting_records& records);
 
   /// For a command that the caller has the permission for: calls `then`, or refuses the exchange.
-  void admit_command(const shared_exchange& x, std::function<void()> then);
+  void admit_command(const front::shared_exchange& x, std::function<void()> then);
 
   /// Puts the same checks before the hand-written routes that change something.
-  void guard(route_list& routes);
+  void guard(front::route_list& routes);
 
   /// For routes that find out for themselves which leagues they change. These block.
   std::optional<refusal> check_not_suspended(const Grant& who, const std::string& pyramid);
@@ -44,7 +44,7 @@ public:
 
 private:
   struct change {
-    shared_exchange x;
+    front::shared_exchange x;
     LeagueQuotas quotas;
     std::function<void()> then;
   };
@@ -54,17 +54,18 @@ private:
     int64_t measured_ms = 0;
   };
 
-  void admit(const shared_exchange& x, const std::string& pyramid, std::function<void()> then);
+  void admit(const front::shared_exchange& x, const std::string& pyramid,
+             std::function<void()> then);
   bool surely_fits(const std::string& pyramid, const change& wanted);
   void enqueue(const std::string& pyramid, change wanted);
   void check_next(const std::string& pyramid);
   void check(const std::string& pyramid, const change& wanted);
   std::optional<refusal> check_storage(const std::string& pyramid, const LeagueQuotas& quotas);
-  tl::expected<bool, refusal> is_repeated(const exchange& x) const;
+  tl::expected<bool, refusal> is_repeated(const front::exchange& x) const;
 
-  gateway& runtime_;
+  front::gateway& runtime_;
   hosting_records& records_;
-  job_queue& checks_;
+  front::job_queue& checks_;
   std::atomic<uint64_t> over_quota_ = 0;
   std::atomic<uint64_t> suspended_ = 0;
   std::atomic<uint64_t> overloaded_ = 0;
@@ -75,4 +76,4 @@ private:
   actors::recent_table<storage_estimate> estimates_{max_storage_estimates};
 };
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -11,7 +11,7 @@
 
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -21,7 +21,7 @@ constexpr int64_t release_settle_ms = 5'000;
 tl::expected<void, refusal> release_at_desk(const storage::store& from, actors::client& client,
                                             const std::string& address,
                                             const std::set<std::string>& accounts) {
-  const auto desk = read_state_of<actors::MatchDeskState>(from, address);
+  const auto desk = nodes::read_state_of<actors::MatchDeskState>(from, address);
   if (!desk)
     return refuse(UNAVAILABLE, desk.error());
   const auto key = address.substr(desk_address_prefix.size());
@@ -33,7 +33,7 @@ tl::expected<void, refusal> release_at_desk(const storage::store& from, actors::
       continue;
     nobody.set_number(match.fixture().number());
     // A desk that has switched appointments off, or has lost its season, shows no referees.
-    if (auto done = ask_entity<Appointment>(client, nobody);
+    if (auto done = nodes::ask_entity<Appointment>(client, nobody);
         !done && done.error().code != CONFLICT && done.error().code != NOT_FOUND)
       return tl::unexpected{std::move(done.error())};
   }
@@ -45,7 +45,7 @@ tl::expected<void, refusal> release_in_tenant(const storage::store& from, actors
                                               const std::set<std::string>& accounts) {
   const auto prefix = std::string{desk_address_prefix} + tenant;
   for (const auto separator : {'/', '.'}) {
-    const auto desks = addresses_with(from, prefix + separator);
+    const auto desks = nodes::addresses_with(from, prefix + separator);
     if (!desks)
       return refuse(UNAVAILABLE, desks.error());
     for (const auto& address : *desks)
@@ -57,7 +57,8 @@ tl::expected<void, refusal> release_in_tenant(const storage::store& from, actors
 
 } // namespace
 
-tl::expected<void, refusal> release_deleted_referees(league_access& access, actors::client& client,
+tl::expected<void, refusal> release_deleted_referees(nodes::league_access& access,
+                                                     actors::client& client,
                                                      const std::string& pyramid,
                                                      const Retention& league) {
   if (league.deleted_accounts().empty())
@@ -69,13 +70,14 @@ tl::expected<void, refusal> release_deleted_referees(league_access& access, acto
     // Loading or restoring the league brings an account back.
     AccountGet question;
     question.set_account(account);
-    auto found = ask_entity<AccountDetails>(client, std::move(question));
+    auto found = nodes::ask_entity<AccountDetails>(client, std::move(question));
     if (!found && found.error().code != NOT_FOUND)
       return tl::unexpected{std::move(found.error())};
     if (!found)
       accounts.insert(account);
   }
-  const auto tenants = extension<tenant_rules>().joined_tenants(access.store(), pyramid);
+  const auto tenants
+    = nodes::extension<nodes::tenant_rules>().joined_tenants(access.store(), pyramid);
   if (!tenants)
     return tl::unexpected{tenants.error()};
   for (const auto& tenant : *tenants)
@@ -84,7 +86,7 @@ tl::expected<void, refusal> release_deleted_referees(league_access& access, acto
   RetentionRelease release;
   release.set_pyramid(pyramid);
   *release.mutable_accounts() = league.deleted_accounts();
-  return ask_entity<Retention>(client, std::move(release)).map([](const Retention&) {});
+  return nodes::ask_entity<Retention>(client, std::move(release)).map([](const Retention&) {});
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

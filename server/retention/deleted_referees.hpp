@@ -7,12 +7,13 @@
 
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Removes the appointments of `Retention::deleted_accounts` to matches that are still to be
 /// played, in the league and in those that are joined with it. Safe to repeat.
-tl::expected<void, refusal> release_deleted_referees(league_access& access, actors::client& client,
+tl::expected<void, refusal> release_deleted_referees(nodes::league_access& access,
+                                                     actors::client& client,
                                                      const std::string& pyramid,
                                                      const Retention& league);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

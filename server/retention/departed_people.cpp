@@ -12,7 +12,7 @@
 #include <set>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -101,4 +101,4 @@ tl::expected<std::vector<const people::person*>, refusal> departed_people(
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

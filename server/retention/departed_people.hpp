@@ -5,7 +5,7 @@
 
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The people who have left, the earliest first. It omits anyone with a suspension to serve, a
 /// transfer that is not complete or a match to referee, and anyone who is a likely duplicate of a
@@ -13,4 +13,4 @@ namespace touchline::nodes {
 tl::expected<std::vector<const people::person*>, refusal> departed_people(
   const storage::store& from, const people::people_directory& directory);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

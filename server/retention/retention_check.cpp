@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -18,7 +18,8 @@ constexpr int64_t retention_settle_ms = 5'000;
 
 class league_check {
 public:
-  league_check(league_access& access, const actors::clock& time, const std::function<bool()>& stop)
+  league_check(nodes::league_access& access, const actors::clock& time,
+               const std::function<bool()>& stop)
     : access_{access},
       time_{time},
       stop_{stop},
@@ -29,32 +30,32 @@ public:
     review_.set_months(months);
     return finish_earlier_erasures()
       .and_then([this] { return find_people(); })
-      .and_then([this] { return ask_entity<Retention>(client_, review_); })
+      .and_then([this] { return nodes::ask_entity<Retention>(client_, review_); })
       .and_then([this](const Retention& league) { return erase_people(league); });
   }
 
 private:
   /// A check that was interrupted must not order the same erasures again.
   tl::expected<void, refusal> finish_earlier_erasures() {
-    const auto queue = pending_erasures(access_);
+    const auto queue = nodes::pending_erasures(access_);
     if (!queue)
       return tl::unexpected{queue.error()};
     if (std::ranges::count(queue->pending(), review_.pyramid(), &Erasure::tenant) == 0)
       return {};
-    return finish_erasures(access_, stop_).map([](const purge_report&) {});
+    return nodes::finish_erasures(access_, stop_).map([](const nodes::purge_report&) {});
   }
 
   tl::expected<void, refusal> find_people() {
     // Makes the latest registrations readable. Another league's flows may be stuck.
     access_.settle(retention_settle_ms);
-    auto directory = people::read_directory(background_store_of(access_), review_.pyramid());
+    auto directory = people::read_directory(nodes::background_store_of(access_), review_.pyramid());
     if (!directory)
       return tl::unexpected{std::move(directory.error())};
     directory_ = std::move(*directory);
     // A league that has joined another one follows that league's retention period.
     if (directory_.tenants.front() != review_.pyramid())
       return {};
-    const auto departed = departed_people(background_store_of(access_), directory_);
+    const auto departed = departed_people(nodes::background_store_of(access_), directory_);
     if (!departed)
       return tl::unexpected{departed.error()};
     const auto reached_ms = time_.read().earliest_ms();
@@ -87,18 +88,18 @@ private:
     }
     if (erased.empty())
       return 0;
-    if (auto done = finish_erasures(access_, stop_); !done)
+    if (auto done = nodes::finish_erasures(access_, stop_); !done)
       return tl::unexpected{std::move(done.error())};
     auto& rest = *review_.mutable_people();
     rest.erase(std::remove_if(rest.begin(), rest.end(),
                               [&erased](const auto& x) { return erased.contains(x.ids(0)); }),
                rest.end());
-    return ask_entity<Retention>(client_, review_).map([&erased](const Retention&) {
+    return nodes::ask_entity<Retention>(client_, review_).map([&erased](const Retention&) {
       return erased.size();
     });
   }
 
-  league_access& access_;
+  nodes::league_access& access_;
   const actors::clock& time_;
   const std::function<bool()>& stop_;
   actors::client client_;
@@ -108,10 +109,10 @@ private:
 
 } // namespace
 
-tl::expected<size_t, refusal> check_retention(league_access& access, const actors::clock& time,
-                                              const std::string& pyramid, uint32_t months,
-                                              const std::function<bool()>& stop) {
+tl::expected<size_t, refusal> check_retention(nodes::league_access& access,
+                                              const actors::clock& time, const std::string& pyramid,
+                                              uint32_t months, const std::function<bool()>& stop) {
   return league_check{access, time, stop}.run(pyramid, months);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -5,9 +5,10 @@
 #include "server/retention/deleted_referees.hpp"
 #include "server/retention/retention_check.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
-tl::expected<size_t, refusal> run_retention(const task_host& host, const std::string& pyramid,
+tl::expected<size_t, refusal> run_retention(const nodes::task_host& host,
+                                            const std::string& pyramid,
                                             const std::function<bool()>& stop) {
   const auto access = host.connect(stop);
   if (!access)
@@ -16,7 +17,7 @@ tl::expected<size_t, refusal> run_retention(const task_host& host, const std::st
   actors::client client{(*access)->system(), (*access)->routes(), time, (*access)->sending()};
   RetentionGet question;
   question.set_pyramid(pyramid);
-  const auto league = ask_entity<Retention>(client, std::move(question));
+  const auto league = nodes::ask_entity<Retention>(client, std::move(question));
   if (!league)
     return tl::unexpected{league.error()};
   if (auto done = release_deleted_referees(**access, client, pyramid, *league); !done)
@@ -28,4 +29,4 @@ tl::expected<size_t, refusal> run_retention(const task_host& host, const std::st
   return check_retention(**access, time, pyramid, league->months(), stop);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

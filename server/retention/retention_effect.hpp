@@ -7,11 +7,12 @@
 #include <functional>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Releases a league's deleted referees, and checks its people if that is due. Returns the number
 /// of people erased.
-tl::expected<size_t, refusal> run_retention(const task_host& host, const std::string& pyramid,
+tl::expected<size_t, refusal> run_retention(const nodes::task_host& host,
+                                            const std::string& pyramid,
                                             const std::function<bool()>& stop);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -116,7 +116,8 @@ Clash unchecked_warning() {
   return out;
 }
 
-std::vector<Clash> read_clash_warnings(league_access& access, const changed_matches& changed) {
+std::vector<Clash> read_clash_warnings(nodes::league_access& access,
+                                       const changed_matches& changed) {
   auto season = read_league_season(access, changed.pyramid, changed.season, focus_on(changed));
   return season ? clashes_after(std::move(*season), changed) : std::vector{unchecked_warning()};
 }
@@ -125,7 +126,7 @@ void skip_clash_warnings(const message_info& info, std::string& reply) {
   add_to_answer(info, {unchecked_warning()}, reply);
 }
 
-void add_clash_warnings(league_access& access, const message_info& info,
+void add_clash_warnings(nodes::league_access& access, const message_info& info,
                         const google::protobuf::Message& command, std::string& reply) {
   if (!may_book_matches(info.number))
     return;
@@ -141,4 +142,4 @@ void add_clash_warnings(league_access& access, const message_info& info,
   add_to_answer(info, warnings, reply);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Warnings in one answer. When there are more, one last warning says how many.
 inline constexpr size_t max_clash_warnings = 20;
@@ -24,7 +24,8 @@ season_focus focus_on(const changed_matches& changed);
 
 /// Reads the season and finds those clashes. If it cannot be read, the only warning says so.
 /// Blocks.
-std::vector<Clash> read_clash_warnings(league_access& access, const changed_matches& changed);
+std::vector<Clash> read_clash_warnings(nodes::league_access& access,
+                                       const changed_matches& changed);
 
 /// The warning that double bookings could not be checked.
 Clash unchecked_warning();
@@ -33,10 +34,10 @@ Clash unchecked_warning();
 Clash partly_checked_warning();
 
 /// Fills `warnings` in the answer to a command that gives a match a date, a ground or a referee.
-void add_clash_warnings(league_access& access, const message_info& info,
+void add_clash_warnings(nodes::league_access& access, const message_info& info,
                         const google::protobuf::Message& command, std::string& reply);
 
 /// Adds the `unchecked_warning` to such an answer instead.
 void skip_clash_warnings(const message_info& info, std::string& reply);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -16,7 +16,7 @@
 #include <optional>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -436,4 +436,4 @@ Matchday find_matchday(const LeagueSeason& season, const std::string& date) {
   return clash_finder{season}.matchday(date);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

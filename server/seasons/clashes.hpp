@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Minutes after midnight of a kick-off time; nothing when the match has none.
 std::optional<uint32_t> minutes_after_midnight(const std::string& time);
@@ -40,4 +40,4 @@ std::vector<Clash> find_clashes(const LeagueSeason& season);
 /// The matches on a date, which of them one referee cannot both take, and who is unavailable.
 Matchday find_matchday(const LeagueSeason& season, const std::string& date);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

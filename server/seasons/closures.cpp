@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -80,4 +80,4 @@ scheduling::index pitch_at(const Ground& ground, const FixtureList& list, const 
            : scheduling::missing_pitch;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

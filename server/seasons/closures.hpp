@@ -7,7 +7,7 @@
 #include <map>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// When a season's grounds and their pitches are closed, by the league or by any club that plays
 /// there. A closure of a pitch that its ground does not list closes nothing, unless the ground
@@ -36,4 +36,4 @@ private:
 /// other pitches, and `scheduling::none` if any pitch will do.
 scheduling::index pitch_at(const Ground& ground, const FixtureList& list, const Fixture& match);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

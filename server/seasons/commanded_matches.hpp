@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The matches that a command is about.
 struct changed_matches {
@@ -38,8 +38,8 @@ bool may_book_matches(uint32_t number);
 
 /// The matches that such a command is about, from the command and the bytes of its answer. Nothing
 /// if it books none. May block.
-std::optional<changed_matches> commanded_matches(league_access& access, uint32_t number,
+std::optional<changed_matches> commanded_matches(nodes::league_access& access, uint32_t number,
                                                  const google::protobuf::Message& command,
                                                  const std::string& reply);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

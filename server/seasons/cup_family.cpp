@@ -6,10 +6,10 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
 #include "nodes/security/password.hpp"
-#include "server/seasons/clash_warnings.hpp"
-#include "server/shared/formats/cup_output.hpp"
-#include "server/seasons/league_season.hpp"
 #include "server/program/league_families.hpp"
+#include "server/seasons/clash_warnings.hpp"
+#include "server/seasons/league_season.hpp"
+#include "server/shared/formats/cup_output.hpp"
 #include "server/shared/terminal/league_names.hpp"
 
 #include <algorithm>
@@ -18,23 +18,23 @@
 #include <span>
 #include <sstream>
 
-namespace touchline::shell {
+namespace touchline::server {
 
 namespace {
 
 using nlohmann::json;
-using result = tl::expected<report, std::string>;
+using result = tl::expected<reports::report, std::string>;
 
 // -- reading --------------------------------------------------------------------------------------
 
-result show_cups(session& with, const invocation&) {
+result show_cups(shell::session& with, const shell::invocation&) {
   constexpr size_t narrowest = 10;
-  report out{json::array(), text_table{{{"Cup", false, 0, "league"},
-                                        {"Season"},
-                                        {"Name", false, narrowest},
-                                        {"Teams", true},
-                                        {"Status", false, narrowest}},
-                                       {}}};
+  reports::report out{json::array(), reports::text_table{{{"Cup", false, 0, "league"},
+                                                          {"Season"},
+                                                          {"Name", false, narrowest},
+                                                          {"Teams", true},
+                                                          {"Status", false, narrowest}},
+                                                         {}}};
   const auto keys = known_leagues(with);
   if (!keys)
     return tl::unexpected{keys.error()};
@@ -54,7 +54,7 @@ result show_cups(session& with, const invocation&) {
                         {"teams", cup.teams_size()},
                         {"winner", cup.winner()}});
     out.table->rows.push_back(
-      {key, *season, cup.league_name(), std::to_string(cup.teams_size()), nodes::cup_status(cup)});
+      {key, *season, cup.league_name(), std::to_string(cup.teams_size()), cup_status(cup)});
   }
   if (with.stopped())
     return tl::unexpected{std::string{"Stopped."}};
@@ -63,16 +63,16 @@ result show_cups(session& with, const invocation&) {
   return out;
 }
 
-result show_cup(session& with, const invocation& how) {
+result show_cup(shell::session& with, const shell::invocation& how) {
   return read_season<Cup, CupGet>(with, how).map(
-    [](const Cup& cup) { return nodes::bracket_report(cup); });
+    [](const Cup& cup) { return bracket_report(cup); });
 }
 
 // -- changing -------------------------------------------------------------------------------------
 
 /// Sends a command, and notes it in the audit log as `send` does.
 template <class Command>
-tl::expected<Cup, std::string> send_to_cup(session& with, const Command& command) {
+tl::expected<Cup, std::string> send_to_cup(shell::session& with, const Command& command) {
   constexpr size_t id_bytes = 16;
   const auto& info = *catalogue_data::find(number_of<Command>);
   const auto id = nodes::random_hex(id_bytes);
@@ -82,15 +82,15 @@ tl::expected<Cup, std::string> send_to_cup(session& with, const Command& command
     = command.preview() ? with.send(id, body, info) : with.send_audited(what, id, body, info);
   if (!reply.ok())
     return tl::unexpected{with.explain({reply.code, reply.text})};
-  nodes::add_clash_warnings(with.access(), info, command, reply.body);
+  add_clash_warnings(with.access(), info, command, reply.body);
   Cup out;
   if (!out.ParseFromString(reply.body))
     return tl::unexpected{std::string{"The reply is not a valid cup."}};
   return out;
 }
 
-report cup_change_report(const Cup& cup, uint32_t stage, bool is_preview) {
-  auto out = nodes::bracket_report(cup, stage);
+reports::report cup_change_report(const Cup& cup, uint32_t stage, bool is_preview) {
+  auto out = bracket_report(cup, stage);
   if (!is_preview)
     out.after.append(cup.text()).append("\n");
   for (const auto& warning : cup.warnings())
@@ -128,7 +128,8 @@ void add_cup_teams(const LeagueSeason& season, std::span<const std::string> word
 }
 
 template <class Value>
-tl::expected<Value, std::string> chosen_value(const invocation& how, const std::string& option,
+tl::expected<Value, std::string> chosen_value(const shell::invocation& how,
+                                              const std::string& option,
                                               const std::map<std::string, Value>& choices) {
   if (!how.has(option))
     return Value{};
@@ -142,12 +143,12 @@ tl::expected<Value, std::string> chosen_value(const invocation& how, const std::
 }
 
 /// Too large a number is refused by the cup, and must not wrap round to a valid one.
-uint32_t small_number(const invocation& how, const std::string& option, uint32_t otherwise) {
+uint32_t small_number(const shell::invocation& how, const std::string& option, uint32_t otherwise) {
   return static_cast<uint32_t>(
     std::min<uint64_t>(how.number(option, otherwise), std::numeric_limits<uint32_t>::max()));
 }
 
-tl::expected<CupFormat, std::string> cup_format_of(const invocation& how) {
+tl::expected<CupFormat, std::string> cup_format_of(const shell::invocation& how) {
   const auto draw = chosen_value<DrawMethod>(how, "--draw",
                                              {{"each-round", DRAW_EACH_ROUND},
                                               {"bracket", DRAWN_BRACKET},
@@ -174,20 +175,20 @@ tl::expected<CupFormat, std::string> cup_format_of(const invocation& how) {
   return out;
 }
 
-result create_cup(session& with, const invocation& how) {
+result create_cup(shell::session& with, const shell::invocation& how) {
   constexpr size_t first_team = 3;
   const auto format = cup_format_of(how);
   if (!format)
     return tl::unexpected{format.error()};
   auto command = about_season<CupCreate>(how.argument(0), how.argument(1));
   // Each argument is a division or a team.
-  nodes::season_focus focus;
+  season_focus focus;
   for (const auto& x : std::span{how.arguments}.subspan(first_team)) {
     focus.competitions.push_back(x);
     focus.teams.push_back(league::team_key(x));
   }
-  const auto season = nodes::read_league_season(
-    with.access(), std::string{pyramid_of(command.league())}, command.season(), focus);
+  const auto season = read_league_season(with.access(), std::string{pyramid_of(command.league())},
+                                         command.season(), focus);
   if (!season)
     return tl::unexpected{with.explain(season.error())};
   add_cup_teams(*season, std::span{how.arguments}.subspan(first_team), command);
@@ -219,7 +220,7 @@ tl::expected<void, std::string> add_typed_ties(const std::string& text, CupDraw&
   return {};
 }
 
-result draw_cup_round(session& with, const invocation& how) {
+result draw_cup_round(shell::session& with, const shell::invocation& how) {
   const auto season = season_of(with, how.argument(0), how.argument(1));
   if (!season)
     return tl::unexpected{season.error()};
@@ -249,7 +250,7 @@ result draw_cup_round(session& with, const invocation& how) {
 
 } // namespace
 
-std::vector<command> cup_family() {
+std::vector<shell::command> cup_family() {
   return {
     {"cups", {}, {}, "List the cups and how far they have got", "", "cups", nullptr, show_cups},
     {"cup",
@@ -262,22 +263,26 @@ std::vector<command> cup_family() {
      show_cup}};
 }
 
-std::vector<command> cup_action_family() {
-  const parameter cup{"CUP", league_word};
-  const option preview{"--preview", "", word_kind::text, "show the outcome without saving it"};
+std::vector<shell::command> cup_action_family() {
+  const shell::parameter cup{"CUP", league_word};
+  const shell::option preview{"--preview", "", shell::word_kind::text,
+                              "show the outcome without saving it"};
   return {
     {"cup create",
      {cup, {"SEASON", season_word}, {"NAME"}, {"TEAM", team_word, false, true}},
-     {{"--start", "DATE", word_kind::text, "date of the first round"},
-      {"--end", "DATE", word_kind::text, "date of the final (default: one round a week)"},
-      {"--draw", "HOW", word_kind::text, "each-round (default), bracket, seeded or reseeded"},
-      {"--ties", "HOW", word_kind::text, "one-match (default), replay or two-legs"},
-      {"--extra-time", "", word_kind::text, "play extra time before penalties"},
-      {"--groups", "N", word_kind::number, "start with this many groups"},
-      {"--advance", "N", word_kind::number, "teams that qualify from each group (default: 2)"},
-      {"--third-place", "", word_kind::text, "add a third-place match"},
-      {"--plate", "", word_kind::text, "add a plate for the first round's losers"},
-      {"--every-place", "", word_kind::text, "let the teams that go out play for every place"},
+     {{"--start", "DATE", shell::word_kind::text, "date of the first round"},
+      {"--end", "DATE", shell::word_kind::text, "date of the final (default: one round a week)"},
+      {"--draw", "HOW", shell::word_kind::text,
+       "each-round (default), bracket, seeded or reseeded"},
+      {"--ties", "HOW", shell::word_kind::text, "one-match (default), replay or two-legs"},
+      {"--extra-time", "", shell::word_kind::text, "play extra time before penalties"},
+      {"--groups", "N", shell::word_kind::number, "start with this many groups"},
+      {"--advance", "N", shell::word_kind::number,
+       "teams that qualify from each group (default: 2)"},
+      {"--third-place", "", shell::word_kind::text, "add a third-place match"},
+      {"--plate", "", shell::word_kind::text, "add a plate for the first round's losers"},
+      {"--every-place", "", shell::word_kind::text,
+       "let the teams that go out play for every place"},
       preview},
      "Create a cup",
      "CUP is the league's key, a dot and an unused number, such as en.101. Each TEAM is a\n"
@@ -288,9 +293,10 @@ std::vector<command> cup_action_family() {
      create_cup},
     {"cup draw",
      {cup, {"SEASON", season_word, false}},
-     {{"--round", "N", word_kind::number, "the round's number (default: the next to be drawn)"},
-      {"--seed", "N", word_kind::number, "random seed (default: a new one)"},
-      {"--ties", "LIST", word_kind::text, "a draw made by hand, such as ash:bay,cove:dale"},
+     {{"--round", "N", shell::word_kind::number,
+       "the round's number (default: the next to be drawn)"},
+      {"--seed", "N", shell::word_kind::number, "random seed (default: a new one)"},
+      {"--ties", "LIST", shell::word_kind::text, "a draw made by hand, such as ash:bay,cove:dale"},
       preview},
      "Draw a round of a cup",
      "Teams that --ties does not list have byes. To cancel a draw, use `send cup.canceldraw`.",
@@ -299,4 +305,4 @@ std::vector<command> cup_action_family() {
      draw_cup_round}};
 }
 
-} // namespace touchline::shell
+} // namespace touchline::server

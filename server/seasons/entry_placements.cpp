@@ -8,7 +8,7 @@
 #include <map>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -106,7 +106,7 @@ void place_approved_teams(season_entries entries, const RolloverPlan& plan,
 
 } // namespace
 
-tl::expected<RolloverConfirm, refusal> with_entry_placements(league_access& access,
+tl::expected<RolloverConfirm, refusal> with_entry_placements(nodes::league_access& access,
                                                              view_reader& views,
                                                              const RolloverChoicesRequest& asked,
                                                              RolloverConfirm choices) {
@@ -137,4 +137,4 @@ tl::expected<RolloverConfirm, refusal> with_entry_placements(league_access& acce
   return choices;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

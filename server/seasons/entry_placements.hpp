@@ -6,13 +6,13 @@
 #include "nodes/access/league_access.hpp"
 #include "touchline/view.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Adds placements for the teams that leave, change their names or join. A team that `choices`
 /// already places is left alone. Blocks.
-tl::expected<RolloverConfirm, refusal> with_entry_placements(league_access& access,
+tl::expected<RolloverConfirm, refusal> with_entry_placements(nodes::league_access& access,
                                                              view_reader& views,
                                                              const RolloverChoicesRequest& asked,
                                                              RolloverConfirm choices);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

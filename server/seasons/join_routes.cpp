@@ -22,7 +22,7 @@
 #include <functional>
 #include <set>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -120,7 +120,7 @@ GroundUpdate merged_ground(const Ground& ours, const Ground& theirs) {
 /// Joins and separates leagues for one caller. Blocks.
 class league_joiner {
 public:
-  league_joiner(gateway& services, const exchange& x)
+  league_joiner(front::gateway& services, const front::exchange& x)
     : services_{services},
       caller_{*x.holder},
       client_{services.client_for(x.sender())} {}
@@ -182,7 +182,7 @@ public:
     for (auto& division : divisions)
       if (is_leaving(division.promotion().league()))
         division.clear_promotion();
-    nodes::optional_reads reads{services_.access};
+    optional_reads reads{services_.access};
     const bool is_listed = divisions.size() < host->divisions_size();
     const bool is_marked
       = reads.of_league<League, PyramidDescribe>(key).joined_to() == host->pyramid();
@@ -208,7 +208,7 @@ private:
   }
 
   league_outcome read_existing(const std::string& pyramid) {
-    auto league = nodes::read_league(services_.access, pyramid);
+    auto league = read_league(services_.access, pyramid);
     if (league && league->divisions().empty())
       return refuse(NOT_FOUND, phrase("route.unknown-league", "There is no league \"{key}\".",
                                       {{"key", excerpt(pyramid)}}));
@@ -226,7 +226,7 @@ private:
 
   /// The seasons that a league's divisions are playing, or played last.
   std::set<std::string> current_seasons(const League& league) {
-    nodes::optional_reads reads{services_.access};
+    optional_reads reads{services_.access};
     std::set<std::string> out;
     for (const auto& division : league.divisions()) {
       TeamList question;
@@ -303,8 +303,8 @@ private:
 
   /// Does nothing until an upgrade from a release without team.retire is finished.
   std::optional<refusal> end_old_registrations(const League& joined) {
-    nodes::optional_reads reads{services_.access};
-    const auto commands = nodes::find_old_registrations(reads, joined);
+    optional_reads reads{services_.access};
+    const auto commands = find_old_registrations(reads, joined);
     if (reads.failure())
       return reads.failure();
     for (const auto& command : commands)
@@ -317,7 +317,7 @@ private:
   /// Merges by name. A second call changes nothing, even if the copies have been renamed.
   std::optional<refusal> copy_grounds_and_clubs(const std::string& joining,
                                                 const std::string& host) {
-    nodes::optional_reads reads{services_.access};
+    optional_reads reads{services_.access};
     const auto their_grounds = reads.of_league<Grounds, GroundList>(joining);
     const auto our_grounds = reads.of_league<Grounds, GroundList>(host);
     const auto their_clubs = reads.of_league<Clubs, ClubList>(joining);
@@ -401,12 +401,13 @@ private:
 
   static constexpr size_t id_bytes = 16;
 
-  gateway& services_;
+  front::gateway& services_;
   const Grant& caller_;
   std::unique_ptr<actors::client> client_;
 };
 
-league_outcome run_join_request(gateway& services, const exchange& x, const JoinRequest& request) {
+league_outcome run_join_request(front::gateway& services, const front::exchange& x,
+                                const JoinRequest& request) {
   const auto pyramid = x.path.field("pyramid");
   league_joiner joiner{services, x};
   if (x.request.method == "POST") {
@@ -420,43 +421,44 @@ league_outcome run_join_request(gateway& services, const exchange& x, const Join
   return joiner.separate(pyramid, std::string{pyramid_of(key)});
 }
 
-http_response serve_joined_leagues(league_services& services, const exchange& x) {
+front::http_response serve_joined_leagues(league_services& services, const front::exchange& x) {
   if (!sees_all(*x.holder, x.path.field("pyramid")))
-    return response_of(administrators_only());
+    return front::response_of(administrators_only());
   JoinRequest request;
   if (x.request.method == "POST")
-    if (auto read = read_fields(path_match{}, x.request, true, request); !read)
-      return response_of(read.error());
+    if (auto read = front::read_fields(front::path_match{}, x.request, true, request); !read)
+      return front::response_of(read.error());
   if (const auto why
       = services.writes.check_not_suspended(*x.holder, std::string{pyramid_of(request.joining())}))
-    return response_of(problem_of(*why));
+    return front::response_of(front::problem_of(*why));
   const auto league = run_join_request(services.base, x, request);
   services.rules.forget();
-  return league ? read_response({answer_json(*league), "application/json"}, x.request, false)
-                : response_of(problem_of(league.error()));
+  return league ? front::read_response({front::answer_json(*league), "application/json"}, x.request,
+                                       false)
+                : front::response_of(front::problem_of(league.error()));
 }
 
 } // namespace
 
-void add_join_routes(route_list& routes, league_services& services) {
-  constexpr route_parameter pyramid_in_path{"pyramid", "path", "The league's key"};
-  const auto serve
-    = on_queue(services.league_reads, std::bind_front(serve_joined_leagues, std::ref(services)));
-  routes.add({"POST", "/v1/pyramids/{pyramid}/joined-leagues", "league.join", permission::signed_in,
-              serve,
-              route_description{.summary = "Add another league's divisions to this league",
-                                .parameters = {pyramid_in_path},
-                                .request = {"JoinRequest"},
-                                .response = {"League"},
-                                .messages = {JoinRequest::descriptor(), League::descriptor()}}});
+void add_join_routes(front::route_list& routes, league_services& services) {
+  constexpr front::route_parameter pyramid_in_path{"pyramid", "path", "The league's key"};
+  const auto serve = front::on_queue(services.league_reads,
+                                     std::bind_front(serve_joined_leagues, std::ref(services)));
+  routes.add(
+    {"POST", "/v1/pyramids/{pyramid}/joined-leagues", "league.join", permission::signed_in, serve,
+     front::route_description{.summary = "Add another league's divisions to this league",
+                              .parameters = {pyramid_in_path},
+                              .request = {"JoinRequest"},
+                              .response = {"League"},
+                              .messages = {JoinRequest::descriptor(), League::descriptor()}}});
   routes.add(
     {"DELETE", "/v1/pyramids/{pyramid}/joined-leagues/{joined}", "league.separate",
      permission::signed_in, serve,
-     route_description{
+     front::route_description{
        .summary = "Separate a joined league again. This is possible only until the next rollover",
        .parameters = {pyramid_in_path, {"joined", "path", "The joined league's key"}},
        .response = {"League"},
        .messages = {League::descriptor()}}});
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

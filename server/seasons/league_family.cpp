@@ -6,24 +6,25 @@
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/values.hpp"
 #include "nodes/records/message_json.hpp"
-#include "server/shared/formats/table_format.hpp"
 #include "server/program/league_families.hpp"
+#include "server/shared/formats/table_format.hpp"
 #include "server/shared/terminal/league_names.hpp"
 
 #include <algorithm>
 #include <map>
 
-namespace touchline::shell {
+namespace touchline::server {
 
 namespace {
 
 using nlohmann::json;
-using result = tl::expected<report, std::string>;
+using result = tl::expected<reports::report, std::string>;
 
 // -- leagues and teams ----------------------------------------------------------------------------
 
-result show_leagues(session& with, const invocation&) {
-  report out{json::array(), text_table{{{"Division", false, 0, "league"}, {"Season"}}, {}}};
+result show_leagues(shell::session& with, const shell::invocation&) {
+  reports::report out{json::array(),
+                      reports::text_table{{{"Division", false, 0, "league"}, {"Season"}}, {}}};
   auto leagues = known_leagues(with);
   if (!leagues)
     return tl::unexpected{leagues.error()};
@@ -41,27 +42,28 @@ result show_leagues(session& with, const invocation&) {
   return out;
 }
 
-result show_teams(session& with, const invocation& how) {
+result show_teams(shell::session& with, const shell::invocation& how) {
   TeamList question;
   question.set_league(how.argument(0));
   auto found = with.read<Teams>(question);
   if (!found)
     return tl::unexpected{found.error()};
-  report out{nodes::to_json(*found),
-             text_table{{{"Team"}, {"Name", false, 10}, {"Players", true}}, {}}};
+  reports::report out{nodes::to_json(*found),
+                      reports::text_table{{{"Team"}, {"Name", false, 10}, {"Players", true}}, {}}};
   for (auto& x : found->teams())
     out.table->rows.push_back({x.team(), x.name(), std::to_string(x.players())});
   return out;
 }
 
-tl::expected<TeamDetails, std::string> read_team(session& with, const invocation& how) {
+tl::expected<TeamDetails, std::string> read_team(shell::session& with,
+                                                 const shell::invocation& how) {
   TeamGet question;
   question.set_league(how.argument(0));
   question.set_team(how.argument(1));
   return with.read<TeamDetails>(question);
 }
 
-result show_team(session& with, const invocation& how) {
+result show_team(shell::session& with, const shell::invocation& how) {
   auto team = read_team(with, how);
   if (!team)
     return tl::unexpected{team.error()};
@@ -69,7 +71,8 @@ result show_team(session& with, const invocation& how) {
   std::string balances;
   for (auto& x : team->balances())
     balances += (balances.empty() ? "" : ", ") + league::currency_text(x);
-  report out{nodes::to_json(*team), text_table{{{"Field"}, {"Value", false, 10}}, {}}};
+  reports::report out{nodes::to_json(*team),
+                      reports::text_table{{{"Field"}, {"Value", false, 10}}, {}}};
   out.table->rows
     = {{"team", team->team()},
        {"name", team->name()},
@@ -84,20 +87,20 @@ result show_team(session& with, const invocation& how) {
   return out;
 }
 
-result show_squad(session& with, const invocation& how) {
+result show_squad(shell::session& with, const shell::invocation& how) {
   auto team = read_team(with, how);
   if (!team)
     return tl::unexpected{team.error()};
   auto data = nodes::to_json(*team);
-  report out{data.contains("squad") ? data["squad"] : json::array(),
-             text_table{{{"No", true},
-                         {"Position"},
-                         {"Name", false, 10},
-                         {"Born"},
-                         {"Wage", true},
-                         {"Key", false, 8},
-                         {"Transfer", false, 8}},
-                        {}}};
+  reports::report out{data.contains("squad") ? data["squad"] : json::array(),
+                      reports::text_table{{{"No", true},
+                                           {"Position"},
+                                           {"Name", false, 10},
+                                           {"Born"},
+                                           {"Wage", true},
+                                           {"Key", false, 8},
+                                           {"Transfer", false, 8}},
+                                          {}}};
   for (auto& x : team->squad())
     out.table->rows.push_back({std::to_string(x.shirt_number()), x.position(), x.name(),
                                x.date_of_birth(), std::to_string(x.wage_minor_units()), x.player(),
@@ -105,13 +108,14 @@ result show_squad(session& with, const invocation& how) {
   return out;
 }
 
-result show_ledger(session& with, const invocation& how) {
+result show_ledger(shell::session& with, const shell::invocation& how) {
   auto team = read_team(with, how);
   if (!team)
     return tl::unexpected{team.error()};
   auto data = nodes::to_json(*team);
-  report out{json::object(),
-             text_table{{{"Kind"}, {"Amount", true}, {"Reference", false, 10, "for"}}, {}}};
+  reports::report out{
+    json::object(),
+    reports::text_table{{{"Kind"}, {"Amount", true}, {"Reference", false, 10, "for"}}, {}}};
   for (const auto* part : {"balances", "ledger", "totals"})
     out.data[part] = data.contains(part) ? data[part] : json::array();
   for (auto& x : team->ledger())
@@ -125,9 +129,9 @@ result show_ledger(session& with, const invocation& how) {
 
 // -- seasons --------------------------------------------------------------------------------------
 
-result show_table(session& with, const invocation& how) {
+result show_table(shell::session& with, const shell::invocation& how) {
   return read_season<LeagueTable, LeagueTableGet>(with, how).map([&how](const LeagueTable& table) {
-    auto out = reports::written_report(std::vector{table}, nodes::format_tables);
+    auto out = reports::written_report(std::vector{table}, format_tables);
     if (table.rows().empty())
       out.before = table.league_name() + " has no table. Show its rounds with `cup "
                    + how.argument(0) + "`.\n";
@@ -142,7 +146,7 @@ std::string middle_of(const Fixture& x, const SeasonRules& rules) {
 }
 
 /// The matches of a season, those that were played (results) or all (fixtures).
-result show_matches(session& with, const invocation& how, bool only_played) {
+result show_matches(shell::session& with, const shell::invocation& how, bool only_played) {
   auto list = read_season<FixtureList, FixtureListGet>(with, how);
   if (!list)
     return tl::unexpected{list.error()};
@@ -154,10 +158,10 @@ result show_matches(session& with, const invocation& how, bool only_played) {
     return tl::unexpected{"There is no team " + team + " in " + how.argument(0) + ' '
                           + list->season() + ". List the teams with `teams " + how.argument(0)
                           + "`."};
-  const std::vector<text_column> columns{{"No", true},       {"Date"},  {"Round", false, 8},
-                                         {"Home", false, 8}, {"Score"}, {"Away", false, 8}};
-  report out{json::array(), text_table{columns, {}}};
-  text_table cells{columns, {}};
+  const std::vector<reports::text_column> columns{
+    {"No", true}, {"Date"}, {"Round", false, 8}, {"Home", false, 8}, {"Score"}, {"Away", false, 8}};
+  reports::report out{json::array(), reports::text_table{columns, {}}};
+  reports::text_table cells{columns, {}};
   cells.columns.push_back({"Time"});
   cells.columns.push_back({"Ground"});
   auto has_grounds = false;
@@ -186,21 +190,21 @@ result show_matches(session& with, const invocation& how, bool only_played) {
   return out;
 }
 
-result show_fixtures(session& with, const invocation& how) {
+result show_fixtures(shell::session& with, const shell::invocation& how) {
   return show_matches(with, how, false);
 }
 
-result show_results(session& with, const invocation& how) {
+result show_results(shell::session& with, const shell::invocation& how) {
   return show_matches(with, how, true);
 }
 
 } // namespace
 
-std::vector<command> league_family() {
-  const parameter league{"LEAGUE", league_word};
-  const parameter season{"SEASON", season_word, false};
-  const parameter team{"TEAM", team_word};
-  const option of_team{"--team", "TEAM", team_word, "show only this team's matches"};
+std::vector<shell::command> league_family() {
+  const shell::parameter league{"LEAGUE", league_word};
+  const shell::parameter season{"SEASON", season_word, false};
+  const shell::parameter team{"TEAM", team_word};
+  const shell::option of_team{"--team", "TEAM", team_word, "show only this team's matches"};
   const std::string latest = "SEASON defaults to the current or most recent season.";
   return {
     {"leagues",
@@ -221,7 +225,7 @@ std::vector<command> league_family() {
      show_table},
     {"fixtures",
      {league, season},
-     {of_team, {"--open", "", word_kind::text, "show only unplayed matches"}},
+     {of_team, {"--open", "", shell::word_kind::text, "show only unplayed matches"}},
      "Show a season's fixture list",
      latest,
      "fixtures en.1 --team arsenal-fc",
@@ -263,4 +267,4 @@ std::vector<command> league_family() {
   };
 }
 
-} // namespace touchline::shell
+} // namespace touchline::server

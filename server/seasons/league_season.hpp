@@ -10,16 +10,16 @@
 
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The league that a tenant belongs to, following `joined_to`. Divisions that pyramid.update has
 /// not described are added from the store, and so are the cups of all seasons. It has neither if
 /// there is no such league. Blocks.
-tl::expected<League, refusal> read_league(league_access& access, const std::string& pyramid);
+tl::expected<League, refusal> read_league(nodes::league_access& access, const std::string& pyramid);
 
 /// One season of that league, with its cups and clashes. Of a league with more than
 /// max_read_competitions, only the part that `focus` needs. Blocks.
-tl::expected<LeagueSeason, refusal> read_league_season(league_access& access,
+tl::expected<LeagueSeason, refusal> read_league_season(nodes::league_access& access,
                                                        const std::string& pyramid,
                                                        const std::string& season,
                                                        const season_focus& focus = {});
@@ -36,4 +36,4 @@ void share_home_grounds(const LeagueSeason& season, LeagueSeason::Entry& cup);
 /// Adds the grounds that a list's matches name and the season does not have, with one pitch each.
 void add_named_grounds(LeagueSeason& season, const FixtureList& list);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

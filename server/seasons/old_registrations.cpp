@@ -11,7 +11,7 @@
 #include <set>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -74,4 +74,4 @@ std::vector<TeamRetire> find_old_registrations(optional_reads& reads, const Leag
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -7,11 +7,11 @@
 
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// A command for each team that played an earlier season in a division and is still registered
 /// there, but now plays under the same name and age group in a division from another league.
 /// A team that has entered one of its old league's cups still needs its registration.
 std::vector<TeamRetire> find_old_registrations(optional_reads& reads, const League& joined);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -14,17 +14,17 @@
 #include <optional>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
 /// Finds the league's state when it last planned a rollover.confirm of one season.
-class last_attempt final : public stream_fold {
+class last_attempt final : public nodes::stream_fold {
 public:
   explicit last_attempt(std::string season) : season_{std::move(season)} {}
 
   void take(const Record& record) override {
-    for (const auto& event : events_in<actors::PyramidEvent>(record)) {
+    for (const auto& event : nodes::events_in<actors::PyramidEvent>(record)) {
       actors::pyramid::apply(state_, event);
       if (event.has_rollover_planned() && state_.task().rollover().season() == season_)
         planned = state_;
@@ -123,14 +123,14 @@ RolloverConfirm choices_of(const actors::PyramidState& planned, const RolloverRe
 } // namespace
 
 tl::expected<RolloverConfirm, refusal> read_rollover_choices(
-  league_access& access, const RolloverChoicesRequest& request) {
+  nodes::league_access& access, const RolloverChoicesRequest& request) {
   if (auto wrong = actors::check_league_key(request.pyramid()))
     return tl::unexpected{*wrong};
   const auto address = "pyramid/" + request.pyramid();
   if (const auto written = front::wait_for_records(access, address); !written)
     return tl::unexpected{written.error()};
   auto attempt = std::make_shared<last_attempt>(request.season());
-  stream_folds reader{access.store(), attempt->bytes()};
+  nodes::stream_folds reader{access.store(), attempt->bytes()};
   const auto last = access.store().last_position(address);
   if (!last || !reader.advance(address, *last, [&attempt] { return attempt; }))
     return refuse(UNAVAILABLE, league_unreadable());
@@ -145,4 +145,4 @@ tl::expected<RolloverConfirm, refusal> read_rollover_choices(
   });
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

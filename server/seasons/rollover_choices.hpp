@@ -5,13 +5,13 @@
 #include "messages/league/competitions/rollover_undo.hpp"
 #include "nodes/access/league_access.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The latest rollover.confirm that followed the season, without its fingerprint and its matches.
 /// Placements that only followed the tables follow them again. Empty if there was no rollover.
 /// It is read from the league's records, so it is the same for rollovers
 /// of earlier releases.
-tl::expected<RolloverConfirm, refusal> read_rollover_choices(league_access& access,
+tl::expected<RolloverConfirm, refusal> read_rollover_choices(nodes::league_access& access,
                                                              const RolloverChoicesRequest& request);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -13,7 +13,7 @@
 #include "nodes/records/stored_state.hpp"
 #include "server/shared/formats/schedule_phrases.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -82,7 +82,7 @@ tl::expected<RolloverPlan, refusal> plan_from_states(const state_source& states,
   return actors::input_for_league(league, facts, request).and_then(actors::preview_plan);
 }
 
-tl::expected<RolloverPlan, refusal> preview_rollover(league_access& access,
+tl::expected<RolloverPlan, refusal> preview_rollover(nodes::league_access& access,
                                                      const RolloverRequest& request) {
   tl::expected<void, refusal> written;
   const auto stored = [&](const std::string& address) -> tl::expected<std::string, std::string> {
@@ -90,10 +90,10 @@ tl::expected<RolloverPlan, refusal> preview_rollover(league_access& access,
       written = front::wait_for_records(access, address);
     if (!written)
       return tl::unexpected{written.error().text.text()};
-    return read_state(access.store(), address);
+    return nodes::read_state(access.store(), address);
   };
   auto plan = plan_from_states(stored, request);
   return written.and_then([&plan] { return std::move(plan); });
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

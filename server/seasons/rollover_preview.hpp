@@ -10,7 +10,7 @@
 #include <functional>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Gives the bytes of the state at an address, or a sentence.
 using state_source = std::function<tl::expected<std::string, std::string>(const std::string&)>;
@@ -20,7 +20,7 @@ tl::expected<RolloverPlan, refusal> plan_from_states(const state_source& states,
                                                      const RolloverRequest& request);
 
 /// The same from the store. Changes nothing. Blocks.
-tl::expected<RolloverPlan, refusal> preview_rollover(league_access& access,
+tl::expected<RolloverPlan, refusal> preview_rollover(nodes::league_access& access,
                                                      const RolloverRequest& request);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -14,7 +14,7 @@
 #include <set>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -179,4 +179,4 @@ Grounds read_used_grounds(optional_reads& reads, const std::string& pyramid,
   return used.read_grounds(reads, pyramid);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

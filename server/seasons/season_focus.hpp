@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Divisions and cups in one reading of a league's season.
 inline constexpr size_t max_read_competitions = 64;
@@ -48,4 +48,4 @@ std::optional<league_part> choose_part(optional_reads& reads, const League& desc
 Grounds read_used_grounds(optional_reads& reads, const std::string& pyramid,
                           const std::vector<const FixtureList*>& lists, const season_focus& focus);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

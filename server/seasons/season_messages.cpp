@@ -6,7 +6,7 @@
 
 #include <xxhash.h>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -99,4 +99,4 @@ ResultCreate to_result(const std::string& home, const std::string& away,
   return result;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -9,7 +9,7 @@
 
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// A league's key with the choices that differ from what the file says by itself: another choice,
 /// another league.
@@ -28,4 +28,4 @@ ResultCreate to_result(const league::season_file& file, const league::season_mat
 ResultCreate to_result(const std::string& home, const std::string& away,
                        const league::season_match& match, bool league_shoot_outs = false);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -2,7 +2,7 @@
 
 #include "actors/league/season_rules.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 std::vector<SponsorCreate> sponsor_messages(const std::vector<sponsor_deal>& deals) {
   std::vector<SponsorCreate> result;
@@ -43,4 +43,4 @@ tl::expected<uint32_t, refusal> choose_model(const simulation& what,
   return model;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

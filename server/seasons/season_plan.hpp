@@ -18,7 +18,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// One season, in the catalogue's messages.
 struct season_plan {
@@ -94,4 +94,4 @@ private:
   uint32_t next_index_ = 0;
 };
 
-} // namespace touchline::nodes
+} // namespace touchline::server

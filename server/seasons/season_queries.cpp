@@ -6,15 +6,15 @@
 #include "messages/league/matches/schedules.hpp"
 #include "messages/league/privacy/committee.hpp"
 #include "messages/league/pyramid.hpp"
-#include "server/seasons/entry_placements.hpp"
-#include "server/shared/gateway/league_query.hpp"
-#include "server/shared/gateway/route_groups.hpp"
 #include "server/seasons/clashes.hpp"
+#include "server/seasons/entry_placements.hpp"
 #include "server/seasons/league_season.hpp"
 #include "server/seasons/rollover_choices.hpp"
 #include "server/seasons/rollover_preview.hpp"
+#include "server/shared/gateway/league_query.hpp"
+#include "server/shared/gateway/route_groups.hpp"
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -41,10 +41,10 @@ void limit_to_secretary(LeagueSeason& season, const league_query& query) {
 
 query_result<LeagueSeasonRequest> serve_league_season(const LeagueSeasonRequest& asked,
                                                       const league_query& query) {
-  nodes::season_focus focus{.lists_all = asked.all_divisions()};
+  season_focus focus{.lists_all = asked.all_divisions()};
   if (!asked.league().empty())
     focus.competitions.push_back(asked.league());
-  auto season = nodes::read_league_season(query.access, asked.pyramid(), asked.season(), focus);
+  auto season = read_league_season(query.access, asked.pyramid(), asked.season(), focus);
   if (season && season->divisions().empty())
     return tl::unexpected{
       refusal{NOT_FOUND, phrase("route.league-not-found", "This league does not exist.")}};
@@ -62,7 +62,7 @@ query_result<MatchdayRequest> serve_matchday(const MatchdayRequest& asked,
   whole.set_pyramid(asked.pyramid());
   whole.set_season(asked.season());
   return serve_league_season(whole, query).map([&asked](const LeagueSeason& season) {
-    return nodes::find_matchday(season, asked.date());
+    return find_matchday(season, asked.date());
   });
 }
 
@@ -73,7 +73,7 @@ query_result<RolloverPreview> serve_rollover_preview(const RolloverPreview& aske
   request.set_season(asked.season());
   request.set_next_season(asked.next_season());
   *request.mutable_placements() = asked.placements();
-  return nodes::preview_rollover(query.access, request);
+  return preview_rollover(query.access, request);
 }
 
 } // namespace
@@ -83,10 +83,10 @@ void add_season_queries(application& app) {
   add_whole_league_query<MatchdayRequest>(app, serve_matchday);
   add_whole_league_query<RolloverPreview>(app, serve_rollover_preview);
   add_whole_league_query<RolloverChoicesRequest>(app, [](auto& asked, const league_query& query) {
-    return nodes::read_rollover_choices(query.access, asked).and_then([&](const auto& choices) {
-      return nodes::with_entry_placements(query.access, query.current.views(), asked, choices);
+    return read_rollover_choices(query.access, asked).and_then([&](const auto& choices) {
+      return with_entry_placements(query.access, query.current.views(), asked, choices);
     });
   });
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

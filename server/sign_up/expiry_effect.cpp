@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -24,7 +24,7 @@ tl::expected<void, refusal> warn_unused_league(const std::string& pyramid, int64
                                                actors::client& client) {
   AccountGet question;
   question.set_account(actors::first_administrator(pyramid));
-  const auto to = ask_entity<AccountDetails>(client, std::move(question));
+  const auto to = nodes::ask_entity<AccountDetails>(client, std::move(question));
   if (!to)
     return tl::unexpected{to.error()};
   if (to->mail().empty() || to->suspended())
@@ -92,7 +92,7 @@ tl::expected<void, refusal> run_expiry(const ExpiryRun& request, const mail::sig
     return tl::unexpected{review.error()};
   review->set_pyramid(request.pyramid());
   review->set_check_ms(request.check_ms());
-  return ask_entity<google::protobuf::Empty>(client, *review).map([](const auto&) {});
+  return nodes::ask_entity<google::protobuf::Empty>(client, *review).map([](const auto&) {});
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -6,7 +6,7 @@
 #include "nodes/records/tenant_addresses.hpp"
 #include "nodes/security/password.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -25,7 +25,8 @@ std::string sign_up_key_stem(std::string_view name) {
 }
 
 /// A league exists as soon as any entity has its key, even if that is only an account.
-storage::result<bool> is_league_key_taken(const league_access& access, const std::string& key) {
+storage::result<bool> is_league_key_taken(const nodes::league_access& access,
+                                          const std::string& key) {
   const auto& from = access.store();
   if (auto is_deleted = actors::is_tenant_deleted(from, key, 0, access.routes().partitions());
       !is_deleted || *is_deleted)
@@ -33,15 +34,15 @@ storage::result<bool> is_league_key_taken(const league_access& access, const std
   for (const auto* kind : {"league-deletion/", "league-hosting/"})
     if (const auto records = from.last_position(kind + key); !records || *records > 0)
       return records.map([](uint64_t) { return true; });
-  return addresses_of_tenant(from, key).map([](const auto& all) { return !all.empty(); });
+  return nodes::addresses_of_tenant(from, key).map([](const auto& all) { return !all.empty(); });
 }
 
 } // namespace
 
-tl::expected<std::vector<std::string>, refusal> free_league_keys(const league_access& access,
+tl::expected<std::vector<std::string>, refusal> free_league_keys(const nodes::league_access& access,
                                                                  std::string_view name) {
   const auto stem = sign_up_key_stem(name);
-  const auto random_key = stem + '-' + random_hex(sign_up_suffix_bytes);
+  const auto random_key = stem + '-' + nodes::random_hex(sign_up_suffix_bytes);
   for (int i = 1; i <= numbered_sign_up_keys; ++i) {
     const auto key = i == 1 ? stem : stem + ('-' + std::to_string(i));
     const auto is_taken = is_league_key_taken(access, key);
@@ -53,4 +54,4 @@ tl::expected<std::vector<std::string>, refusal> free_league_keys(const league_ac
   return std::vector{random_key};
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

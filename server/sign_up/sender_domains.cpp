@@ -4,9 +4,9 @@
 #include "messages/league/administration/hosting.hpp"
 #include "nodes/access/ask_entity.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
-tl::expected<mail_settings, refusal> mail_settings_for(const task_host& host,
+tl::expected<mail_settings, refusal> mail_settings_for(const nodes::task_host& host,
                                                        mail_settings settings,
                                                        const std::string& pyramid) {
   if (settings.sender_domains.empty() || pyramid == actors::mail_of_no_pyramid)
@@ -16,7 +16,7 @@ tl::expected<mail_settings, refusal> mail_settings_for(const task_host& host,
     host.system, host.runtime.routes(), host.runtime.time(), {.deadline_ms = timeout_ms}};
   HostingGet question;
   question.set_pyramid(pyramid);
-  const auto hosting = ask_entity<LeagueHosting>(client, std::move(question));
+  const auto hosting = nodes::ask_entity<LeagueHosting>(client, std::move(question));
   // During an upgrade from 0.3.0, no league has signed up.
   if (!hosting && hosting.error().code != UNSUPPORTED)
     return tl::unexpected{hosting.error()};
@@ -25,4 +25,4 @@ tl::expected<mail_settings, refusal> mail_settings_for(const task_host& host,
   return settings;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

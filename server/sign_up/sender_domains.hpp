@@ -4,11 +4,11 @@
 #include "nodes/command_line/serving/background_tasks.hpp"
 #include "server/shared/settings/mail_settings.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The settings for a league's emails: without `sender_domains` if it signed up. Blocks.
-tl::expected<mail_settings, refusal> mail_settings_for(const task_host& host,
+tl::expected<mail_settings, refusal> mail_settings_for(const nodes::task_host& host,
                                                        mail_settings settings,
                                                        const std::string& pyramid);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

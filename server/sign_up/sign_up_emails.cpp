@@ -2,8 +2,8 @@
 
 #include "messages/runtime/account_name.hpp"
 #include "nodes/security/sealed_text.hpp"
-#include "server/shared/formats/email_language.hpp"
 #include "server/shared/email/match_text.hpp"
+#include "server/shared/formats/email_language.hpp"
 #include "touchline/effect.hpp"
 
 namespace touchline::mail {

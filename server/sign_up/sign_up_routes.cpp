@@ -13,8 +13,8 @@
 #include "nodes/front/http/json_response.hpp"
 #include "nodes/security/sealed_text.hpp"
 #include "server/shared/formats/email_language.hpp"
-#include "server/shared/gateway/link_request_limits.hpp"
 #include "server/shared/gateway/league_query.hpp"
+#include "server/shared/gateway/link_request_limits.hpp"
 #include "server/shared/settings/league_settings.hpp"
 #include "server/sign_up/free_keys.hpp"
 #include "server/sign_up/sign_up_emails.hpp"
@@ -23,21 +23,22 @@
 
 #include <array>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
 constexpr std::array sign_up_fields{
-  credential_field{"mail", "string", true, "The email address to confirm"},
-  credential_field{"language", "string", false, "The language of emails, such as de"}};
-constexpr credential_field sign_up_code_field{"code", "string", true,
-                                              "The last part of the link in the email"};
+  front::credential_field{"mail", "string", true, "The email address to confirm"},
+  front::credential_field{"language", "string", false, "The language of emails, such as de"}};
+constexpr front::credential_field sign_up_code_field{"code", "string", true,
+                                                     "The last part of the link in the email"};
 constexpr std::array sign_up_link_fields{sign_up_code_field};
 constexpr std::array sign_up_confirmation_fields{
   sign_up_code_field,
-  credential_field{"league_name", "string", true, "The name from which the league's key is made"},
-  credential_field{"name", "string", true, "The administrator's name"},
-  credential_field{"password", "string", true, "The password to set"}};
+  front::credential_field{"league_name", "string", true,
+                          "The name from which the league's key is made"},
+  front::credential_field{"name", "string", true, "The administrator's name"},
+  front::credential_field{"password", "string", true, "The password to set"}};
 
 /// A new account's first invitation. Using it is what makes a link work only once.
 constexpr uint64_t sign_up_invitation = 1;
@@ -50,38 +51,38 @@ refusal invalid_sign_up_link() {
            "your league, sign in or reset your password. Otherwise, ask for a new link.")};
 }
 
-std::optional<problem> check_sign_up_details(const nlohmann::json& body) {
+std::optional<front::problem> check_sign_up_details(const nlohmann::json& body) {
   constexpr field_name league_name{"sign-up.league-name", "The league's name"};
   constexpr field_name own_name{"sign-up.own-name", "Your name"};
   if (auto why = check_name(league_name, body.value("league_name", "")))
-    return wrong(INVALID_ARGUMENT, *why, "league_name");
+    return front::wrong(INVALID_ARGUMENT, *why, "league_name");
   if (auto why = check_name(own_name, body.value("name", "")))
-    return wrong(INVALID_ARGUMENT, *why, "name");
+    return front::wrong(INVALID_ARGUMENT, *why, "name");
   if (auto why = nodes::check_password(body.value("password", "")))
-    return wrong(INVALID_ARGUMENT, *why, "password");
+    return front::wrong(INVALID_ARGUMENT, *why, "password");
   return std::nullopt;
 }
 
 /// Its functions block.
 class sign_up_handler {
 public:
-  explicit sign_up_handler(gateway& services)
+  explicit sign_up_handler(front::gateway& services)
     : services_{services},
-      settings_{nodes::league_settings_in(services.config.application).hosting},
+      settings_{league_settings_in(services.config.application).hosting},
       limits_{services, settings_.sign_ups_per_hour} {}
 
-  http_response start(const exchange& x) {
-    const auto body = read_credentials(sign_up_fields, x.request);
+  front::http_response start(const front::exchange& x) {
+    const auto body = front::read_credentials(sign_up_fields, x.request);
     if (!body)
-      return response_of(body.error());
+      return front::response_of(body.error());
     SignUpStart message;
     message.set_mail(tidy_mail_address(body->value("mail", "")));
     if (auto why = check_mail_address(message.mail()))
-      return response_of(wrong(INVALID_ARGUMENT, *why, "mail"));
+      return front::response_of(front::wrong(INVALID_ARGUMENT, *why, "mail"));
     if (auto why = check_open())
-      return response_of(problem_of(*why));
+      return front::response_of(front::problem_of(*why));
     if (auto why = limits_.take(x, message.mail()))
-      return response_of(*why);
+      return front::response_of(*why);
     constexpr size_t attempt_bytes = 16;
     message.set_attempt(nodes::random_hex(attempt_bytes));
     if (const auto& tag = mail::language_tagged(body->value("language", "")).tag; tag != "en")
@@ -90,41 +91,41 @@ public:
     return respond_with(ask<SignUp>(message));
   }
 
-  http_response check(const exchange& x) {
-    const auto body = read_credentials(sign_up_link_fields, x.request);
+  front::http_response check(const front::exchange& x) {
+    const auto body = front::read_credentials(sign_up_link_fields, x.request);
     if (!body)
-      return response_of(body.error());
+      return front::response_of(body.error());
     const auto status = read_status(attempt_in(*body));
     if (status && !status->account().empty()) {
       AccountGet question;
       question.set_account(status->account());
       const auto account = ask<AccountDetails>(question);
       if (!account && account.error().code != NOT_FOUND)
-        return response_of(problem_of(account.error()));
+        return front::response_of(front::problem_of(account.error()));
       if (!account || account->invitation() != sign_up_invitation)
-        return response_of(problem_of(invalid_sign_up_link()));
+        return front::response_of(front::problem_of(invalid_sign_up_link()));
     }
     return respond_with(status);
   }
 
-  http_response confirm(const exchange& x) {
-    const auto body = read_credentials(sign_up_confirmation_fields, x.request);
+  front::http_response confirm(const front::exchange& x) {
+    const auto body = front::read_credentials(sign_up_confirmation_fields, x.request);
     if (!body)
-      return response_of(body.error());
+      return front::response_of(body.error());
     if (auto why = check_sign_up_details(*body))
-      return response_of(*why);
+      return front::response_of(*why);
     auto status = read_status(attempt_in(*body));
     if (status && status->account().empty())
       status = create_league(*body, status->mail());
     if (!status)
-      return response_of(problem_of(status.error()));
+      return front::response_of(front::problem_of(status.error()));
     return activate(x, status->account(), body->value("password", ""));
   }
 
 private:
-  static http_response respond_with(const tl::expected<SignUp, refusal>& status) {
-    return status ? json_response({{"mail", status->mail()}})
-                  : response_of(problem_of(status.error()));
+  static front::http_response respond_with(const tl::expected<SignUp, refusal>& status) {
+    return status ? front::json_response({{"mail", status->mail()}})
+                  : front::response_of(front::problem_of(status.error()));
   }
 
   /// Without the IP address, because an erasure would not reach these records.
@@ -176,7 +177,7 @@ private:
 
   tl::expected<SignUp, refusal> create_league(const nlohmann::json& body,
                                               const std::string& address) const {
-    const auto keys = nodes::free_league_keys(services_.access, body.value("league_name", ""));
+    const auto keys = free_league_keys(services_.access, body.value("league_name", ""));
     if (!keys)
       return tl::unexpected{keys.error()};
     SignUpConfirm message;
@@ -204,59 +205,61 @@ private:
   }
 
   /// A repeated request is an ordinary sign-in, which succeeds only with the password of the first.
-  http_response activate(const exchange& x, const std::string& account,
-                         const std::string& password) {
-    const auto client
-      = services_.client_for(password_origin(services_, x, account, own_network(x.request.peer)));
+  front::http_response activate(const front::exchange& x, const std::string& account,
+                                const std::string& password) {
+    const auto client = services_.client_for(
+      front::password_origin(services_, x, account, front::own_network(x.request.peer)));
     nodes::authentication accounts{*client, services_.key, services_.time};
     const auto done = accounts.activate(
       nodes::invitation_code(services_.key, {account, sign_up_invitation}), password);
     if (done)
       spdlog::info("account {} signed up from {}", account, excerpt(x.request.peer));
     else if (done.error().code != CONFLICT)
-      return response_of(problem_of(done.error()));
+      return front::response_of(front::problem_of(done.error()));
     const auto token = accounts.log_in(account, password);
     if (token)
-      return token_response(*token, services_.key);
-    return response_of(token.error().code == UNAUTHENTICATED
-                         ? problem_of(invalid_sign_up_link())
-                         : password_problem(token.error(), accounts));
+      return front::token_response(*token, services_.key);
+    return front::response_of(token.error().code == UNAUTHENTICATED
+                                ? front::problem_of(invalid_sign_up_link())
+                                : front::password_problem(token.error(), accounts));
   }
 
-  gateway& services_;
-  const nodes::hosting_settings& settings_;
+  front::gateway& services_;
+  const hosting_settings& settings_;
   link_request_limits limits_;
 };
 
 } // namespace
 
-void add_sign_up_routes(route_list& routes, gateway& services) {
-  if (!nodes::league_settings_in(services.config.application).hosting.sign_up)
+void add_sign_up_routes(front::route_list& routes, front::gateway& services) {
+  if (!league_settings_in(services.config.application).hosting.sign_up)
     return;
   const auto handler = std::make_shared<sign_up_handler>(services);
   auto& pool = services.queries.queue_of(query_pool{}.name);
   // Finding a free key takes many reads, which must not hold up other people's sign-ins.
   auto& slow_pool = services.queries.queue_of(league_pool.name);
-  const named_schema pending{
-    "PendingSignUp",
-    json_schema::object_of({{"mail", json_schema::text("The address that the link is for.")}})};
-  routes.add(
-    {"POST", "/v1/sign-up", "sign-up.start", permission::anyone,
-     on_queue(pool, std::bind_front(&sign_up_handler::start, handler)),
-     route_description{.summary = "Email a link with which its recipient can create a league",
-                       .request = {"SignUpRequest", credentials_schema(sign_up_fields)},
-                       .response = pending}});
+  const front::named_schema pending{
+    "PendingSignUp", front::json_schema::object_of(
+                       {{"mail", front::json_schema::text("The address that the link is for.")}})};
+  routes.add({"POST", "/v1/sign-up", "sign-up.start", permission::anyone,
+              front::on_queue(pool, std::bind_front(&sign_up_handler::start, handler)),
+              front::route_description{
+                .summary = "Email a link with which its recipient can create a league",
+                .request = {"SignUpRequest", front::credentials_schema(sign_up_fields)},
+                .response = pending}});
   routes.add({"POST", "/v1/sign-up/check", "sign-up.check", permission::anyone,
-              on_queue(pool, std::bind_front(&sign_up_handler::check, handler)),
-              route_description{.summary = "Check that a sign-up link is valid, without using it",
-                                .request = {"SignUpLink", credentials_schema(sign_up_link_fields)},
-                                .response = pending}});
-  routes.add({"POST", "/v1/sign-up/confirmation", "sign-up.confirm", permission::anyone,
-              on_queue(slow_pool, std::bind_front(&sign_up_handler::confirm, handler)),
-              route_description{
-                .summary = "Create a league and its administrator, and sign in",
-                .request = {"SignUpConfirmation", credentials_schema(sign_up_confirmation_fields)},
-                .response = {"Token"}}});
+              front::on_queue(pool, std::bind_front(&sign_up_handler::check, handler)),
+              front::route_description{
+                .summary = "Check that a sign-up link is valid, without using it",
+                .request = {"SignUpLink", front::credentials_schema(sign_up_link_fields)},
+                .response = pending}});
+  routes.add(
+    {"POST", "/v1/sign-up/confirmation", "sign-up.confirm", permission::anyone,
+     front::on_queue(slow_pool, std::bind_front(&sign_up_handler::confirm, handler)),
+     front::route_description{
+       .summary = "Create a league and its administrator, and sign in",
+       .request = {"SignUpConfirmation", front::credentials_schema(sign_up_confirmation_fields)},
+       .response = {"Token"}}});
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

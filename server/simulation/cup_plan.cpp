@@ -7,7 +7,7 @@
 #include <iterator>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -84,4 +84,4 @@ CupCreate plan_simulated_cup(const pyramid_configuration& config,
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

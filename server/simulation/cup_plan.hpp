@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The pyramid's key with the number 101.
 std::string key_of_simulated_cup(const pyramid_configuration& config);
@@ -20,4 +20,4 @@ std::string key_of_simulated_cup(const pyramid_configuration& config);
 CupCreate plan_simulated_cup(const pyramid_configuration& config,
                              const std::vector<FixtureList>& divisions);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

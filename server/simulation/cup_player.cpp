@@ -10,7 +10,7 @@
 #include <cmath>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -174,4 +174,4 @@ tl::expected<std::optional<cup_report>, refusal> report_cup(season_client& clien
                     team_name_in(cup->teams(), cup->runner_up())};
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Draws and results depend only on the seed, the season and a match's place in the bracket. So the
 /// cup changes no league result, and an interrupted run can be continued.
@@ -56,4 +56,4 @@ tl::expected<std::optional<cup_report>, refusal> report_cup(season_client& clien
                                                             const pyramid_configuration& config,
                                                             const std::string& season);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -1,6 +1,6 @@
 #include "server/simulation/drawn_result.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 ResultCreate draw_result(const contender& home, const contender& away, const league::match_key& key,
                          const league::match_parameters& conditions) {
@@ -20,4 +20,4 @@ ResultCreate draw_result(const contender& home, const contender& away, const lea
   return result;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// A team that plays: what a draw has to know of it.
 struct contender {
@@ -24,4 +24,4 @@ struct contender {
 ResultCreate draw_result(const contender& home, const contender& away, const league::match_key& key,
                          const league::match_parameters& conditions = {});
 
-} // namespace touchline::nodes
+} // namespace touchline::server

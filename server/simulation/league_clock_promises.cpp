@@ -9,26 +9,26 @@
 #include <array>
 #include <optional>
 
-namespace touchline::simulated {
+namespace touchline::server {
 
 namespace {
 
 /// The deletion of the first is requested with a right clock, that of the second with a wrong one.
 constexpr std::array clock_leagues{"town", "village"};
 
-void require_ok(clock_client& client, const answer& x) {
+void require_ok(simulated::clock_client& client, const answer& x) {
   if (!x.ok())
     client.cluster().report("The command " + x.id + " was refused: " + x.text);
 }
 
-void request_deletion(clock_client& client, const std::string& league) {
+void request_deletion(simulated::clock_client& client, const std::string& league) {
   PyramidDelete request;
   request.set_pyramid(league);
   request.set_confirm(league);
   require_ok(client, client.ask(request));
 }
 
-void check_grace_periods(clock_client& client) {
+void check_grace_periods(simulated::clock_client& client) {
   for (const std::string league : clock_leagues) {
     DeletionAdvance advance;
     advance.set_pyramid(league);
@@ -40,7 +40,7 @@ void check_grace_periods(clock_client& client) {
   }
 }
 
-void invite_by_email(clock_client& client) {
+void invite_by_email(simulated::clock_client& client) {
   const auto name = client.new_name();
   AccountCreate account;
   account.set_account("town/" + name);
@@ -51,7 +51,7 @@ void invite_by_email(clock_client& client) {
 }
 
 /// Takes the next email that is due, and reports `outcome`. False if none is due.
-bool try_email(clock_client& client, MailOutcome outcome) {
+bool try_email(simulated::clock_client& client, MailOutcome outcome) {
   MailTake take;
   take.set_pyramid("town");
   const auto reply = client.ask(take);
@@ -68,7 +68,7 @@ bool try_email(clock_client& client, MailOutcome outcome) {
   return true;
 }
 
-void prepare_leagues(clock_client& client) {
+void prepare_leagues(simulated::clock_client& client) {
   for (const std::string league : clock_leagues) {
     TeamCreate team;
     team.set_league(league + ".1");
@@ -80,23 +80,24 @@ void prepare_leagues(clock_client& client) {
   invite_by_email(client);
 }
 
-void use_wrong_clock(clock_client& client) {
+void use_wrong_clock(simulated::clock_client& client) {
   request_deletion(client, clock_leagues[1]);
   invite_by_email(client);
   try_email(client, PUT_OFF);
   check_grace_periods(client);
 }
 
-void check_after_correction(clock_client& client) {
+void check_after_correction(simulated::clock_client& client) {
   check_grace_periods(client);
   invite_by_email(client);
   MailGet question;
   question.set_pyramid("town");
   Mail queue;
   // An email that was put off twice waits for twice the first pause.
-  const auto end_us = client.cluster().now_us() + (3 * actors::first_mail_pause_ms * millisecond);
+  const auto end_us
+    = client.cluster().now_us() + (3 * actors::first_mail_pause_ms * simulated::millisecond);
   do {
-    client.cluster().run_for(second);
+    client.cluster().run_for(simulated::second);
     while (try_email(client, DELIVERED)) {
     }
     queue.ParseFromString(client.ask(question).body);
@@ -108,8 +109,8 @@ void check_after_correction(clock_client& client) {
 
 } // namespace
 
-clock_promises league_clock_promises() {
+simulated::clock_promises league_clock_promises() {
   return {prepare_leagues, use_wrong_clock, check_after_correction};
 }
 
-} // namespace touchline::simulated
+} // namespace touchline::server

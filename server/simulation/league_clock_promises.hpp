@@ -4,8 +4,8 @@
 
 #include "nodes/simulation/clock_trial.hpp"
 
-namespace touchline::simulated {
+namespace touchline::server {
 
-clock_promises league_clock_promises();
+simulated::clock_promises league_clock_promises();
 
-} // namespace touchline::simulated
+} // namespace touchline::server

@@ -7,7 +7,7 @@
 
 #include <utility>
 
-namespace touchline::simulated {
+namespace touchline::server {
 
 namespace {
 
@@ -20,7 +20,8 @@ constexpr int64_t first_time_ms = 1'700'000'000'000;
 
 } // namespace
 
-league_workload::league_workload(simulated_cluster& cluster, const workload_options& options)
+league_workload::league_workload(simulated::simulated_cluster& cluster,
+                                 const workload_options& options)
   : cluster_{cluster},
     options_{options} {
   for (uint32_t i = 1; i <= options.teams; ++i)
@@ -62,7 +63,7 @@ void league_workload::enqueue(sent_command command) {
   command.address = catalogue_data::addresses_of(info, *command.body).front();
   command.head.to = command.address;
   command.head.id = command.head.correlation = command.id;
-  command.head.time_ms = first_time_ms + cluster_.now_us() / millisecond;
+  command.head.time_ms = first_time_ms + cluster_.now_us() / simulated::millisecond;
   auto id = command.id;
   commands_.emplace(id, std::move(command));
   queue_.push_back(id);
@@ -84,7 +85,8 @@ void league_workload::send(const std::string& id) {
   ++x.attempt;
   auto node = static_cast<uint32_t>(cluster_.chance().between(1, cluster_.nodes()));
   cluster_.send(node, x.head, x.number, x.body, [this, id](const answer& y) { take(id, y); });
-  send_later(id, cluster_.chance().between(300 * millisecond, 1'500 * millisecond));
+  send_later(
+    id, cluster_.chance().between(300 * simulated::millisecond, 1'500 * simulated::millisecond));
 }
 
 void league_workload::send_later(const std::string& id, int64_t delay_us) {
@@ -100,7 +102,8 @@ void league_workload::take(const std::string& id, const answer& x) {
   if (may_try_again(x.code) || (command.is_read && !x.ok())) {
     command.last_refusal = x.text;
     if (!command.acknowledged)
-      send_later(id, cluster_.chance().between(20 * millisecond, 200 * millisecond));
+      send_later(
+        id, cluster_.chance().between(20 * simulated::millisecond, 200 * simulated::millisecond));
     return;
   }
   const auto& info = *catalogue_data::find(command.number);
@@ -125,7 +128,7 @@ void league_workload::acknowledge(sent_command& command, const answer& x) {
   cluster_.seen().add(x.position);
   --open_;
   if (!command.is_read && cluster_.chance().chance(options_.repeated_percent * 10))
-    cluster_.after(cluster_.chance().between(0, 2 * second), [this, id = command.id] {
+    cluster_.after(cluster_.chance().between(0, 2 * simulated::second), [this, id = command.id] {
       auto node = static_cast<uint32_t>(cluster_.chance().between(1, cluster_.nodes()));
       auto& again = commands_.at(id);
       cluster_.send(node, again.head, again.number, again.body,
@@ -281,8 +284,8 @@ std::string league_workload::open_commands() const {
   return out;
 }
 
-std::vector<acknowledged_command> league_workload::acknowledged() const {
-  std::vector<acknowledged_command> out;
+std::vector<simulated::acknowledged_command> league_workload::acknowledged() const {
+  std::vector<simulated::acknowledged_command> out;
   for (auto& [id, command] : commands_)
     if (command.acknowledged && !command.is_read)
       out.push_back({id, command.address, command.acknowledged->position});
@@ -307,14 +310,14 @@ void league_workload::read_results(int64_t limit_us) {
   cluster_.run_until([this] { return table_.has_value(); }, limit_us);
 }
 
-scenario league_scenario() {
-  const auto create = [](simulated_cluster& cluster) {
+simulated::scenario league_scenario() {
+  const auto create = [](simulated::simulated_cluster& cluster) {
     workload_options work;
-    work.pause_us = cluster.chance().chance(500) ? 0 : 500 * millisecond;
+    work.pause_us = cluster.chance().chance(500) ? 0 : 500 * simulated::millisecond;
     return std::make_unique<league_workload>(cluster, work);
   };
   return {"Test a league on simulated clusters with injected faults", create,
           league_clock_promises()};
 }
 
-} // namespace touchline::simulated
+} // namespace touchline::server

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::simulated {
+namespace touchline::server {
 
 /// What is played.
 struct workload_options {
@@ -45,14 +45,14 @@ struct sent_command {
 };
 
 /// The clients of the league. They retry for ever, under the same id, at any node.
-class league_workload final : public workload {
+class league_workload final : public simulated::workload {
 public:
-  league_workload(simulated_cluster& cluster, const workload_options& options);
+  league_workload(simulated::simulated_cluster& cluster, const workload_options& options);
 
   void begin() override;
   bool done() const override { return finished_; }
   std::string open_commands() const override;
-  std::vector<acknowledged_command> acknowledged() const override;
+  std::vector<simulated::acknowledged_command> acknowledged() const override;
   void read_results(int64_t limit_us) override;
   void check() override;
   outgoing_message independent_command(const std::string& name) const override;
@@ -95,7 +95,7 @@ private:
   /// Goes on with the next step when nothing is under way.
   void when_all_are_done(void (league_workload::*next)());
 
-  simulated_cluster& cluster_;
+  simulated::simulated_cluster& cluster_;
   workload_options options_;
   std::map<std::string, sent_command> commands_;
   std::deque<std::string> queue_;
@@ -111,6 +111,6 @@ private:
 };
 
 /// That workload, with or without pauses, and the checks for wrong clocks.
-scenario league_scenario();
+simulated::scenario league_scenario();
 
-} // namespace touchline::simulated
+} // namespace touchline::server

@@ -7,12 +7,12 @@
 #include "server/history/audit/audit.hpp"
 #include "server/simulation/league_workload.hpp"
 
-namespace touchline::simulated {
+namespace touchline::server {
 
 namespace {
 
-void check_audit(simulated_cluster& cluster) {
-  auto audits = nodes::audit_store(cluster.node(1).disk());
+void check_audit(simulated::simulated_cluster& cluster) {
+  auto audits = audit_store(cluster.node(1).disk());
   if (!audits) {
     cluster.report(audits.error());
     return;
@@ -26,7 +26,7 @@ void check_audit(simulated_cluster& cluster) {
   }
 }
 
-void check_table(simulated_cluster& cluster, const league_workload& played) {
+void check_table(simulated::simulated_cluster& cluster, const league_workload& played) {
   auto state = nodes::read_state_of<actors::StatsManagerState>(
     cluster.node(1).disk(), "stats-manager/" + played.league() + '/' + played.season());
   if (!state || !played.table()) {
@@ -67,4 +67,4 @@ void league_workload::check() {
   check_table(cluster_, *this);
 }
 
-} // namespace touchline::simulated
+} // namespace touchline::server

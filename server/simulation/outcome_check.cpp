@@ -7,7 +7,7 @@
 
 #include <map>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -93,4 +93,4 @@ tl::expected<void, refusal> check_outcome(season_client& client,
   return {};
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -8,7 +8,7 @@
 
 #include <tl/expected.hpp>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// What `audit_store` finds wrong, if anything: what holds at every moment.
 tl::expected<void, refusal> check_store(const storage::store& from);
@@ -21,4 +21,4 @@ tl::expected<void, refusal> check_outcome(season_client& client,
                                           const pyramid_configuration& config,
                                           const pyramid_model& model);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

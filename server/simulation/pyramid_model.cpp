@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -168,4 +168,4 @@ void draw_shoot_out(const league::match_key& key, Score& score) {
   score.set_shootout_away(away);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

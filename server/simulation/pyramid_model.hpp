@@ -18,7 +18,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Of `league::drifting_model`.
 /// How much stronger, in attack and in defence, a team of one tier is before its first season than
@@ -109,4 +109,4 @@ private:
 /// penalties are scored.
 void draw_shoot_out(const league::match_key& key, Score& score);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

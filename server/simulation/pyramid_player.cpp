@@ -15,7 +15,7 @@
 #include <algorithm>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -40,7 +40,7 @@ constexpr uint32_t seasons_in_memory = 10;
 
 } // namespace
 
-pyramid_player::pyramid_player(league_access& access, const pyramid_configuration& config,
+pyramid_player::pyramid_player(nodes::league_access& access, const pyramid_configuration& config,
                                pyramid_model model, uint64_t seed, double per_second,
                                progress& display)
   : config_{config},
@@ -441,7 +441,7 @@ tl::expected<void, refusal> pyramid_player::release_memory() {
   // An entity leaves memory only once the store has its records.
   return client_.settle().map([this] {
     access_.passivate_all();
-    release_free_memory();
+    nodes::release_free_memory();
   });
 }
 
@@ -492,7 +492,7 @@ tl::expected<std::vector<season_report>, refusal> play_seasons(pyramid_player& p
 
 } // namespace
 
-tl::expected<played_pyramid, refusal> play_pyramid(league_access& access,
+tl::expected<played_pyramid, refusal> play_pyramid(nodes::league_access& access,
                                                    const pyramid_configuration& config,
                                                    const simulation& what, double pace,
                                                    progress& display) {
@@ -522,4 +522,4 @@ std::optional<std::string> check_seasons(const pyramid_configuration& config, ui
          + std::to_string(seasons) + " seasons would run past the last supported year.";
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -4,11 +4,11 @@
 
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/values.hpp"
+#include "server/seasons/season_plan.hpp"
+#include "server/shared/reads/season_client.hpp"
+#include "server/shared/settings/pyramid_configuration.hpp"
 #include "server/shared/terminal/pace.hpp"
 #include "server/shared/terminal/progress.hpp"
-#include "server/shared/reads/season_client.hpp"
-#include "server/seasons/season_plan.hpp"
-#include "server/shared/settings/pyramid_configuration.hpp"
 #include "server/simulation/cup_player.hpp"
 #include "server/simulation/pyramid_model.hpp"
 #include "server/simulation/pyramid_report.hpp"
@@ -21,7 +21,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Plays one pyramid on a league system. A run that is broken off anywhere, by whatever, is taken
 /// up by another one with the same configuration and seed: seasons that are complete are only read,
@@ -32,8 +32,8 @@ public:
   /// `model` is the pyramid before its first season, made of the same configuration and seed.
   /// `per_second`: matches per second at most; 0 for as fast as it goes. References must outlive
   /// the player.
-  pyramid_player(league_access& access, const pyramid_configuration& config, pyramid_model model,
-                 uint64_t seed, double per_second, progress& display);
+  pyramid_player(nodes::league_access& access, const pyramid_configuration& config,
+                 pyramid_model model, uint64_t seed, double per_second, progress& display);
 
   /// Creates teams, sponsors and pyramid, or finds them. Refuses a data directory that holds the
   /// pyramid with other teams, rules or another seed.
@@ -95,7 +95,7 @@ private:
 
   const pyramid_configuration& config_;
   pyramid_model model_;
-  league_access& access_;
+  nodes::league_access& access_;
   season_client client_;
   pace pace_;
   progress& display_;
@@ -124,9 +124,9 @@ std::optional<std::string> check_seasons(const pyramid_configuration& config, ui
 
 /// Plays seasons of a pyramid that are drawn from a seed, checks what is stored, and stops at the
 /// first refusal.
-tl::expected<played_pyramid, refusal> play_pyramid(league_access& access,
+tl::expected<played_pyramid, refusal> play_pyramid(nodes::league_access& access,
                                                    const pyramid_configuration& config,
                                                    const simulation& what, double pace,
                                                    progress& display);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -11,7 +11,7 @@
 #include <array>
 #include <chrono>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -145,4 +145,4 @@ season_plan simulated_league::plan(uint32_t index, const LeagueTable& before) {
   return plan;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

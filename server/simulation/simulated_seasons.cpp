@@ -5,7 +5,7 @@
 
 #include <map>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -79,12 +79,11 @@ tl::expected<played_season, refusal> play_season(const season_plan& plan,
 
 } // namespace
 
-tl::expected<std::vector<played_season>, refusal> play_simulation(league_access& access,
-                                                                  const configuration& config,
-                                                                  const simulation& what,
-                                                                  double pace, progress& display) {
+tl::expected<std::vector<played_season>, refusal> play_simulation(
+  nodes::league_access& access, const nodes::configuration& config, const simulation& what,
+  double pace, progress& display) {
   season_client client{access};
-  nodes::pace limit{pace};
+  server::pace limit{pace};
   auto begun = client.read<FixtureList>(first_season_of(what));
   auto model = choose_model(
     what, begun.map([](const FixtureList& x) { return x.rules().simulation_model(); }));
@@ -104,4 +103,4 @@ tl::expected<std::vector<played_season>, refusal> play_simulation(league_access&
   return seasons;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -4,10 +4,10 @@
 #include "messages/league/pyramid.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "server/shared/formats/page_address.hpp"
-#include "server/site/pages/sitemap.hpp"
 #include "server/shared/gateway/league_query.hpp"
+#include "server/site/pages/sitemap.hpp"
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -34,13 +34,13 @@ std::vector<std::string> listed_pages(const listed_league& league) {
 
 /// Each league has a sitemap of its own, so that none reaches the limit of 50,000 addresses.
 route_result serve_sitemap(const route_request& request, query_context& current) {
-  directory_reader leagues{services_of(current).directory, consistency::leader, {}};
+  directory_reader leagues{services_of(current).directory, front::consistency::leader, {}};
   std::string text;
   if (const auto asked = request.parameter("league"); asked.empty()) {
     std::vector<std::string> paths;
     leagues.each({}, [&paths](const directory_reader::shared_league& league) {
       if (!league->divisions.empty())
-        paths.push_back("/sitemap.xml?league=" + percent_encoded(league->pyramid));
+        paths.push_back("/sitemap.xml?league=" + front::percent_encoded(league->pyramid));
       return true;
     });
     text = pages::sitemap_index(request.base_url, paths);
@@ -68,4 +68,4 @@ void add_crawler_routes(application& app) {
              .pool = search_pool});
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -17,7 +17,7 @@
 
 #include <array>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -41,8 +41,8 @@ bool may_withdraw(std::string_view kind, const Record& record) {
 /// Identifies an entity's last withdrawal, in a way that survives an erasure, a restore and a
 /// download. For a team manager it is the first record, which acts as a salt, so that a visitor
 /// cannot confirm a guess at the rules.
-tl::expected<std::string, problem> read_edition_mark(lookup_source& from,
-                                                     const std::string& address) {
+tl::expected<std::string, front::problem> read_edition_mark(front::lookup_source& from,
+                                                            const std::string& address) {
   const bool is_salt = kind_of(address) == "team-manager";
   std::string out;
   const auto visit = [&](auto, std::string_view bytes) {
@@ -55,7 +55,7 @@ tl::expected<std::string, problem> read_edition_mark(lookup_source& from,
     if (const auto read = nodes::read_whole_stream(from.store(), address, 1, visit);
         read || read.error().code == storage::error_code::damaged)
       return out;
-  return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};
+  return tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())};
 }
 
 /// By tenant, a hash of the erasures that have been applied to its records.
@@ -63,13 +63,13 @@ using erasure_hashes = std::map<std::string, std::string>;
 
 /// An erasure counts only once the records are clean: until then a device would save the name
 /// again.
-tl::expected<erasure_hashes, problem> hash_erasures(lookup_source& from,
-                                                    const std::string& ledger) {
+tl::expected<erasure_hashes, front::problem> hash_erasures(front::lookup_source& from,
+                                                           const std::string& ledger) {
   if (!from.prepare_stream(ledger))
-    return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};
+    return tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())};
   const auto all = nodes::read_erasures(from.store());
   if (!all && all.error().code != storage::error_code::damaged)
-    return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};
+    return tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())};
   // A restore may list the same erasures in another order.
   std::set<std::pair<std::string, std::string>> applied;
   for (const auto& x : all.value_or(std::vector<Erasure>{}))
@@ -81,24 +81,24 @@ tl::expected<erasure_hashes, problem> hash_erasures(lookup_source& from,
   return out;
 }
 
-constexpr lookup<std::string> edition_mark_lookup{"edition", read_edition_mark};
-constexpr lookup<erasure_hashes> erasures_lookup{"erasures", hash_erasures};
+constexpr front::lookup<std::string> edition_mark_lookup{"edition", read_edition_mark};
+constexpr front::lookup<erasure_hashes> erasures_lookup{"erasures", hash_erasures};
 
 query_result<EditionGet> get_edition(const EditionGet& asked, const league_query& query) {
   const std::string pyramid{pyramid_of(asked.pyramid())};
   // This catches up with the logs, so the cache then knows of every acknowledged change.
-  auto league = nodes::read_league_rules(query.current.views(), pyramid);
+  auto league = read_league_rules(query.current.views(), pyramid);
   if (!league)
     return tl::unexpected{league.error()};
   const auto find = [&query](const auto& what, std::string_view address) {
-    return query.services.rules.wait_for(what, std::string{address}, consistency::leader);
+    return query.services.rules.wait_for(what, std::string{address}, front::consistency::leader);
   };
   const auto people = find(edition_mark_lookup, "people/" + pyramid);
   const auto site = find(edition_mark_lookup, "site/" + pyramid);
   const auto salt = find(edition_mark_lookup, "team-manager/" + pyramid);
   const auto erasures = find(erasures_lookup, actors::erasure_ledger_address);
   if (!people || !site || !salt || !erasures)
-    return refuse(UNAVAILABLE, records_unavailable());
+    return refuse(UNAVAILABLE, front::records_unavailable());
   // They change with every new team, which withdraws nothing.
   league->mutable_youth()->clear_adult_teams();
   // The revision tells rules that were relaxed and tightened again from the original ones.
@@ -120,4 +120,4 @@ void add_edition_query(application& app) {
   add_league_query<EditionGet>(app, get_edition);
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -11,8 +11,8 @@
 #include "messages/league/pyramid.hpp"
 #include "messages/league/site/notices.hpp"
 #include "messages/league/site/site.hpp"
-#include "server/shared/reads/optional_reads.hpp"
 #include "server/seasons/schedules/planned_league.hpp"
+#include "server/shared/reads/optional_reads.hpp"
 #include "server/shared/structure/entry_views.hpp"
 #include "server/shared/structure/league_structure.hpp"
 
@@ -20,7 +20,7 @@
 #include <map>
 #include <tuple>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -56,7 +56,7 @@ void add_home_teams(const FixtureList& list, HomeCompetition& competition) {
   }
 }
 
-void add_home_table(nodes::optional_reads& reads, HomeCompetition& division) {
+void add_home_table(optional_reads& reads, HomeCompetition& division) {
   auto& table = *division.mutable_table()
     = reads.of_season<LeagueTable, LeagueTableGet>(division.league(), division.season());
   table.clear_note();
@@ -68,7 +68,7 @@ void add_home_table(nodes::optional_reads& reads, HomeCompetition& division) {
   }
 }
 
-void add_cup_progress(nodes::optional_reads& reads, HomeCompetition& competition) {
+void add_cup_progress(optional_reads& reads, HomeCompetition& competition) {
   const auto cup = reads.of_season<Cup, CupGet>(competition.league(), competition.season());
   if (!cup.winner().empty()) {
     competition.mutable_winner()->set_team(cup.winner());
@@ -87,7 +87,7 @@ void add_cup_progress(nodes::optional_reads& reads, HomeCompetition& competition
 /// Reads the home page of one league.
 class home_reading {
 public:
-  home_reading(const nodes::league_structure& structure, nodes::optional_reads& reads)
+  home_reading(const league_structure& structure, optional_reads& reads)
     : structure_{structure},
       league_{structure.league},
       reads_{reads} {}
@@ -109,12 +109,12 @@ public:
 private:
   /// Described divisions matter most, then newer seasons, and then higher tiers.
   void choose_competitions() {
-    std::vector<const nodes::SeasonRow*> newest;
+    std::vector<const SeasonRow*> newest;
     for (const auto* competitions : {&league_.divisions(), &league_.cups()})
       for (const auto& x : *competitions)
         if (const auto* stored = structure_.find(x.league()))
           newest.push_back(&stored->newest);
-    std::ranges::stable_sort(newest, std::greater{}, [this](const nodes::SeasonRow* x) {
+    std::ranges::stable_sort(newest, std::greater{}, [this](const SeasonRow* x) {
       return std::tuple{described_.contains(x->league()), x->season(),
                         -int64_t{actors::tier_in_key(x->league())}};
     });
@@ -140,7 +140,7 @@ private:
     home.set_time_zone(league_.settings().time_zone());
     if (home.time_zone().empty() && !chosen_.empty())
       home.set_time_zone(std::string{actors::time_zone_of(chosen_.begin()->second->rules())});
-    today_ = actors::to_text(std::chrono::year_month_day{nodes::today_in(home.time_zone())});
+    today_ = actors::to_text(std::chrono::year_month_day{today_in(home.time_zone())});
     SiteGet site;
     site.set_league(league_.pyramid());
     *home.mutable_site() = reads_.read<Site>(site);
@@ -179,12 +179,12 @@ private:
     out_.parts.push_back(std::move(part));
   }
 
-  const nodes::league_structure& structure_;
+  const league_structure& structure_;
   const League& league_;
-  nodes::optional_reads& reads_;
+  optional_reads& reads_;
   const std::set<std::string> described_ = actors::listed_keys(structure_.own().described);
   /// The newest season of each competition on the page, by the competition's key.
-  std::map<std::string, const nodes::SeasonRow*> chosen_;
+  std::map<std::string, const SeasonRow*> chosen_;
   /// The newest season of any division.
   std::string season_;
   std::string today_;
@@ -208,20 +208,20 @@ void keep_nearest_matches(LeagueHome& home) {
   });
 }
 
-tl::expected<home_material, refusal> read_home_material(gateway& runtime, view_reader& views,
-                                                        consistency level,
+tl::expected<home_material, refusal> read_home_material(front::gateway& runtime, view_reader& views,
+                                                        front::consistency level,
                                                         const std::string& pyramid) {
   int64_t changed_ms = 0;
-  const auto ask = [&](uint32_t number, read_client::shared_message question) {
+  const auto ask = [&](uint32_t number, front::read_client::shared_message question) {
     auto result
       = runtime.reader.wait_for(*catalogue_data::find(number), std::move(question), level);
     changed_ms = std::max(changed_ms, result.changed_ms);
     return std::move(result.reply);
   };
-  nodes::optional_reads reads{runtime.access, ask};
-  auto out = nodes::read_joined_structure(views, pyramid).and_then([&](const auto& structure) {
+  optional_reads reads{runtime.access, ask};
+  auto out = read_joined_structure(views, pyramid).and_then([&](const auto& structure) {
     // Rows do not say when they changed, which decides whether stale rules cover them.
-    if (level == consistency::replica)
+    if (level == front::consistency::replica)
       reads.of_league<League, PyramidDescribe>(structure.league.pyramid());
     return home_reading{structure, reads}.read();
   });
@@ -229,12 +229,11 @@ tl::expected<home_material, refusal> read_home_material(gateway& runtime, view_r
     return out;
   out->changed_ms = changed_ms;
   // The page is still useful without the link to the forms.
-  if (const auto forms
-      = nodes::read_entry_forms(views, out->league.pyramid(), runtime.time.now_ms()))
+  if (const auto forms = read_entry_forms(views, out->league.pyramid(), runtime.time.now_ms()))
     for (const auto& form : *forms)
-      if (nodes::is_public_form(form))
+      if (is_public_form(form))
         out->league.add_entry_forms(form.terms().title());
   return out;
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// Divisions and cups on a home page. The others are counted.
 inline constexpr std::size_t max_home_competitions = 64;
@@ -32,11 +32,11 @@ struct home_material {
 
 /// Reads the league that `pyramid` is or has joined. It reads one season of each competition, and
 /// nothing of other leagues. Blocks.
-tl::expected<home_material, refusal> read_home_material(gateway& runtime, view_reader& views,
-                                                        consistency level,
+tl::expected<home_material, refusal> read_home_material(front::gateway& runtime, view_reader& views,
+                                                        front::consistency level,
                                                         const std::string& pyramid);
 
 /// Keeps the latest `results` and the earliest `fixtures`, in that order.
 void keep_nearest_matches(LeagueHome& home);
 
-} // namespace touchline::front
+} // namespace touchline::server

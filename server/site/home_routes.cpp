@@ -8,33 +8,35 @@
 #include "server/site/league_search.hpp"
 #include "server/site/legal_texts.hpp"
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
-constexpr route_parameter home_pyramid_in_path{"pyramid", "path", "The league's key, such as en"};
+constexpr front::route_parameter home_pyramid_in_path{"pyramid", "path",
+                                                      "The league's key, such as en"};
 
 template <class Reply>
-auto responder_for(league_services& services, const shared_exchange& x) {
-  return [&services, x](const tl::expected<Reply, problem>& reply) {
+auto responder_for(league_services& services, const front::shared_exchange& x) {
+  return [&services, x](const tl::expected<Reply, front::problem>& reply) {
     services.note_staleness(*x, services.sources_for(*x));
     if (!reply)
       return x->refuse(reply.error());
-    x->respond(
-      read_response({answer_json(*reply), "application/json"}, x->request, x->is_for_everybody));
+    x->respond(front::read_response({front::answer_json(*reply), "application/json"}, x->request,
+                                    x->is_for_everybody));
   };
 }
 
 template <class Reply>
-route_description describe_read(const char* summary, std::vector<route_parameter> parameters) {
-  parameters.push_back(if_none_match);
+front::route_description describe_read(const char* summary,
+                                       std::vector<front::route_parameter> parameters) {
+  parameters.push_back(front::if_none_match);
   return {.summary = summary,
           .parameters = std::move(parameters),
           .response = {Reply::descriptor()->name()},
           .messages = {Reply::descriptor()}};
 }
 
-void serve_league_home(league_services& services, const shared_exchange& x) {
+void serve_league_home(league_services& services, const front::shared_exchange& x) {
   services.sources_for(*x).homes.find(x->path.field("pyramid"), *x->holder,
                                       responder_for<LeagueHome>(services, x));
 }
@@ -48,12 +50,12 @@ query_result<SearchRequest> answer_search(const SearchRequest& asked, const leag
   return std::move(*found);
 }
 
-void serve_legal_texts(league_services& services, const shared_exchange& x) {
+void serve_legal_texts(league_services& services, const front::shared_exchange& x) {
   const auto pyramid = x->path.field("pyramid");
   if (auto why = check_key(field_names::league_key, pyramid))
-    return x->refuse(wrong(INVALID_ARGUMENT, *why, "pyramid"));
-  find_legal_texts(services, services.sources_for(*x), pyramid, gatekeeper::token_of(x->request),
-                   responder_for<LegalTexts>(services, x));
+    return x->refuse(front::wrong(INVALID_ARGUMENT, *why, "pyramid"));
+  find_legal_texts(services, services.sources_for(*x), pyramid,
+                   front::gatekeeper::token_of(x->request), responder_for<LegalTexts>(services, x));
 }
 
 } // namespace
@@ -62,7 +64,7 @@ void add_search_query(application& app) {
   add_league_query<SearchRequest>(app, answer_search, search_pool);
 }
 
-void add_home_routes(route_list& routes, league_services& services) {
+void add_home_routes(front::route_list& routes, league_services& services) {
   routes
     .add({"GET", "/v1/pyramids/{pyramid}/home", "home.get", permission::reader,
           std::bind_front(serve_league_home, std::ref(services)),
@@ -81,4 +83,4 @@ void add_home_routes(route_list& routes, league_services& services) {
     = true;
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -11,7 +11,7 @@
 #include <map>
 #include <set>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -106,20 +106,21 @@ LeagueHome compose_home(const home_material& material, const std::string& asked,
 void league_homes::find(const std::string& pyramid, const Grant& who, callback done) {
   if (check_key("", pyramid) || pyramid_of(pyramid) != pyramid)
     return done(tl::unexpected{removed_league()});
-  published_.find_access("site/" + pyramid, [this, pyramid, who, done = std::move(done)](
-                                              const tl::expected<publication, problem>& rules) {
-    if (!rules)
-      return done(tl::unexpected{rules.error()});
-    if (!may_read(who, pyramid, rules->disclosure, runtime_.config.public_reads))
-      return done(
-        tl::unexpected{rules->is_suspended ? suspended_league(who) : private_league(who)});
-    std::unique_lock guard{mutex_};
-    if (reads_.post([this, pyramid] { answer_callers(pyramid); },
-                    runtime_.tenants.visitors_of(pyramid)))
-      return waiting_[pyramid].push_back({who, done});
-    guard.unlock();
-    done(tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});
-  });
+  published_.find_access(
+    "site/" + pyramid, [this, pyramid, who, done = std::move(done)](
+                         const tl::expected<publication, front::problem>& rules) {
+      if (!rules)
+        return done(tl::unexpected{rules.error()});
+      if (!may_read(who, pyramid, rules->disclosure, runtime_.config.public_reads))
+        return done(
+          tl::unexpected{rules->is_suspended ? suspended_league(who) : private_league(who)});
+      std::unique_lock guard{mutex_};
+      if (reads_.post([this, pyramid] { answer_callers(pyramid); },
+                      runtime_.tenants.visitors_of(pyramid)))
+        return waiting_[pyramid].push_back({who, done});
+      guard.unlock();
+      done(tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())});
+    });
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
@@ -135,11 +136,12 @@ void league_homes::answer_callers(const std::string& pyramid) {
                                 : read_home_material(runtime_, leagues.views(), level_, pyramid);
   for (const auto& [who, done] : callers.mapped())
     done(material ? filter(pyramid, who, *material)
-                  : tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});
+                  : tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())});
 }
 
-tl::expected<LeagueHome, problem> league_homes::filter(const std::string& pyramid, const Grant& who,
-                                                       const home_material& material) {
+tl::expected<LeagueHome, front::problem> league_homes::filter(const std::string& pyramid,
+                                                              const Grant& who,
+                                                              const home_material& material) {
   if (!material.exists)
     return tl::unexpected{removed_league()};
   std::set<std::string> tenants{pyramid, material.league.pyramid()};
@@ -153,7 +155,7 @@ tl::expected<LeagueHome, problem> league_homes::filter(const std::string& pyrami
     if (!may_read_entity(who, key, *rules, runtime_.config.public_reads))
       continue;
     if (material.changed_ms > rules->covers_until_ms)
-      return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};
+      return tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())};
     readable.emplace(key, std::move(*rules));
   }
   if (!readable.contains(pyramid))
@@ -161,4 +163,4 @@ tl::expected<LeagueHome, problem> league_homes::filter(const std::string& pyrami
   return compose_home(material, pyramid, who, readable);
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

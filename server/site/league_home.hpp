@@ -3,15 +3,15 @@
 
 #include "messages/league/site/home.pb.h"
 #include "nodes/front/dispatch/gateway.hpp"
-#include "server/shared/gateway/publications.hpp"
 #include "server/shared/gateway/league_directory.hpp"
+#include "server/shared/gateway/publications.hpp"
 
 #include <cstddef>
 #include <functional>
 #include <map>
 #include <string>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// Notices on a home page, and the bytes of text after which each is shortened.
 inline constexpr int max_home_notices = 3;
@@ -28,18 +28,18 @@ struct home_material;
 /// Callers who wait for the same league share one read. Thread safe.
 class league_homes {
 public:
-  using callback = std::function<void(tl::expected<LeagueHome, problem>)>;
+  using callback = std::function<void(tl::expected<LeagueHome, front::problem>)>;
 
   /// The arguments must outlive it, and the gateway must close before it is destroyed. Entities
   /// are read at `level`.
-  league_homes(gateway& runtime, league_directory& directory, consistency level,
+  league_homes(front::gateway& runtime, league_directory& directory, front::consistency level,
                publications& published)
     : runtime_{runtime},
       directory_{directory},
       level_{level},
       published_{published},
       reads_{runtime.pools.visitors.add_queue(
-        level == consistency::replica ? "replica-homes" : "homes", max_waiting_homes)} {}
+        level == front::consistency::replica ? "replica-homes" : "homes", max_waiting_homes)} {}
 
   /// Calls `done` at once or later, on any thread, with what `who` may see; `Grant{}` is a visitor.
   /// The problem is NOT_FOUND for a league that does not exist or was removed, and for a key that
@@ -54,17 +54,17 @@ private:
   };
 
   void answer_callers(const std::string& pyramid);
-  tl::expected<LeagueHome, problem> filter(const std::string& pyramid, const Grant& who,
-                                           const home_material& material);
+  tl::expected<LeagueHome, front::problem> filter(const std::string& pyramid, const Grant& who,
+                                                  const home_material& material);
 
-  gateway& runtime_;
+  front::gateway& runtime_;
   league_directory& directory_;
-  const consistency level_;
+  const front::consistency level_;
   publications& published_;
-  job_queue& reads_;
+  front::job_queue& reads_;
   std::mutex mutex_;
   /// By league, until its read begins.
   std::map<std::string, std::vector<caller>> waiting_;
 };
 
-} // namespace touchline::front
+} // namespace touchline::server

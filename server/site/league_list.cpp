@@ -13,7 +13,7 @@
 #include <algorithm>
 #include <charconv>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -30,7 +30,7 @@ struct league_list_query {
 };
 
 nlohmann::json leagues_schema() {
-  using namespace json_schema;
+  using namespace front::json_schema;
   auto former_keys = list_of(text());
   former_keys["description"] = "The keys that the division had as part of a separate league. Its "
                                "earlier seasons are listed under them.";
@@ -60,24 +60,24 @@ nlohmann::json leagues_schema() {
 }
 
 /// Unlike a query in the catalogue, this route ignores unknown parameters.
-tl::expected<league_list_query, problem> read_league_list_query(std::string query) {
+tl::expected<league_list_query, front::problem> read_league_list_query(std::string query) {
   league_list_query out;
-  out.pyramid = take_parameter(query, "pyramid");
+  out.pyramid = front::take_parameter(query, "pyramid");
   if (auto why = check_key(field_names::league_key, out.pyramid); why && !out.pyramid.empty())
-    return tl::unexpected{wrong(INVALID_ARGUMENT, *why, "pyramid")};
-  if (const auto after = take_parameter(query, "after"); !after.empty()) {
+    return tl::unexpected{front::wrong(INVALID_ARGUMENT, *why, "pyramid")};
+  if (const auto after = front::take_parameter(query, "after"); !after.empty()) {
     const auto slash = after.find('/');
     out.after_pyramid = after.substr(0, slash);
     out.after_division = slash == std::string::npos ? "" : after.substr(slash + 1);
     if (check_key("", out.after_pyramid) || check_key("", out.after_division))
-      return tl::unexpected{wrong(
+      return tl::unexpected{front::wrong(
         INVALID_ARGUMENT, "`after` must be the value of `next` from the previous page.", "after")};
   }
-  if (const auto limit = take_parameter(query, "limit"); !limit.empty()) {
+  if (const auto limit = front::take_parameter(query, "limit"); !limit.empty()) {
     const auto* end = std::to_address(limit.end());
     const auto [stop, failed] = std::from_chars(limit.data(), end, out.limit);
     if (failed != std::errc{} || stop != end || out.limit == 0 || out.limit > max_listed_leagues)
-      return tl::unexpected{wrong(
+      return tl::unexpected{front::wrong(
         INVALID_ARGUMENT,
         fmt::format("The limit must be a number from 1 to {}.", max_listed_leagues), "limit")};
   }
@@ -128,38 +128,38 @@ std::string write_league_list(directory_reader& leagues, const league_list_query
                      is_hosted ? R"(,"hosted":true)" : "");
 }
 
-http_response serve_league_list(league_services& services, exchange& x) {
+front::http_response serve_league_list(league_services& services, front::exchange& x) {
   const auto query = read_league_list_query(x.request.query);
   if (!query)
-    return response_of(query.error());
+    return front::response_of(query.error());
   const auto from = services.sources_for(x);
   directory_reader leagues{services.directory, from.level, *x.holder};
   auto text = write_league_list(leagues, *query, services.hosting.is_in_use());
   if (const auto& failure = leagues.failure())
-    return response_of(problem_of(*failure));
+    return front::response_of(front::problem_of(*failure));
   services.note_staleness(x, from);
-  return read_response({std::move(text), "application/json"}, x.request, x.is_for_everybody);
+  return front::read_response({std::move(text), "application/json"}, x.request, x.is_for_everybody);
 }
 
 } // namespace
 
-void add_league_list_route(route_list& routes, league_services& services) {
+void add_league_list_route(front::route_list& routes, league_services& services) {
   routes
     .add(
       {"GET", "/v1/leagues", "league.list", permission::reader,
-       on_queue(services.base.queries.queue_of(query_pool{}.name),
-                std::bind_front(serve_league_list, std::ref(services))),
-       route_description{
+       front::on_queue(services.base.queries.queue_of(query_pool{}.name),
+                       std::bind_front(serve_league_list, std::ref(services))),
+       front::route_description{
          .summary
          = "List the divisions and cups that have a season, grouped by league, one page at a time",
          .parameters = {{"pyramid", "query", "Only this league, and the league that it has joined"},
                         {"after", "query", "The value of `next` from the previous page"},
                         {"limit", "query",
                          "The maximum number of divisions and cups, from 1 to 512", "integer"},
-                        if_none_match},
+                        front::if_none_match},
          .response = {"Leagues", leagues_schema()}}})
     .reads_replicas
     = true;
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

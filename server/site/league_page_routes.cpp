@@ -11,7 +11,7 @@
 
 #include <algorithm>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -19,10 +19,11 @@ namespace {
 constexpr int max_address_parts = 16;
 
 /// Browsers show it as a picture or not at all, whatever is in it.
-http_response picture_response(const std::string& bytes, const http_request& request) {
-  http_response out;
-  auto etag = etag_of(bytes);
-  if (names_etag(request.header("if-none-match"), etag)) {
+front::http_response picture_response(const std::string& bytes,
+                                      const front::http_request& request) {
+  front::http_response out;
+  auto etag = front::etag_of(bytes);
+  if (front::names_etag(request.header("if-none-match"), etag)) {
     constexpr unsigned not_modified = 304;
     out.status = not_modified;
   } else {
@@ -36,7 +37,8 @@ http_response picture_response(const std::string& bytes, const http_request& req
 }
 
 /// A private league looks like an unknown one wherever the API does not tell them apart either.
-pages::page page_for_problem(const problem& why, const exchange& x, const pages::language& words) {
+pages::page page_for_problem(const front::problem& why, const front::exchange& x,
+                             const pages::language& words) {
   if (x.config.public_reads && why.detail.code() == suspended_league({}).detail.code())
     return pages::suspended_page(words);
   if (why.code == UNAUTHENTICATED && x.config.public_reads)
@@ -45,15 +47,15 @@ pages::page page_for_problem(const problem& why, const exchange& x, const pages:
 }
 
 /// The page as it is embedded in the program. The browser then reads its content.
-http_response page_without_content(league_services& services, const exchange& x) {
+front::http_response page_without_content(league_services& services, const front::exchange& x) {
   ++services.pages_without_content;
-  return page_response(*find_page_file("/"), x.request);
+  return front::page_response(*front::find_page_file("/"), x.request);
 }
 
-http_response write_page(league_services& services, exchange& x) {
+front::http_response write_page(league_services& services, front::exchange& x) {
   constexpr unsigned not_found = 404;
   pages::page_query query;
-  if (const auto parameters = query_parameters(x.request.query))
+  if (const auto parameters = front::query_parameters(x.request.query))
     query.insert(parameters->begin(), parameters->end());
   const auto asked = query.find("language");
   const auto& words = pages::choose_language(asked == query.end() ? "" : asked->second,
@@ -68,8 +70,9 @@ http_response write_page(league_services& services, exchange& x) {
   page->is_stale = x.stale_ms > 0;
   if (!page->is_found)
     x.request.headers.erase("if-none-match");
-  auto out = page_response(
-    pages::document_of(find_page_file("/")->bytes, *page, words, origin_of(x)), x.request);
+  auto out = front::page_response(
+    pages::document_of(front::find_page_file("/")->bytes, *page, words, front::origin_of(x)),
+    x.request);
   out.set("Vary", "Accept-Encoding, Accept-Language");
   if (!page->is_found)
     out.status = not_found;
@@ -77,31 +80,33 @@ http_response write_page(league_services& services, exchange& x) {
 }
 
 /// A table or matches within another web site, if the league allows that.
-http_response write_embedded_page(league_services& services, const exchange& x) {
-  auto out = page_response(*find_page_file("/page/embedded.html"), x.request);
+front::http_response write_embedded_page(league_services& services, const front::exchange& x) {
+  auto out = front::page_response(*front::find_page_file("/page/embedded.html"), x.request);
   SiteGet get;
   get.set_league(x.path.field("league"));
   if (check_key(field_names::league_key, get.league()))
     return out;
   if (const auto site = visitor_reads{services, x.began}.ask<Site>(get).get();
       site && site->shown_elsewhere())
-    allow_frames(out);
+    front::allow_frames(out);
   return out;
 }
 
-void serve_crest(league_services& services, const shared_exchange& x) {
+void serve_crest(league_services& services, const front::shared_exchange& x) {
   auto get = std::make_shared<CrestGet>();
   get->set_league(x->path.field("league"));
   if (x->path.malformed || check_key(field_names::league_key, get->league()))
-    return x->refuse(wrong(INVALID_ARGUMENT, "The path does not contain a valid league key."));
-  services.when_shown(x, nodes::league_address(get->league()), [&services, x, get] {
+    return x->refuse(
+      front::wrong(INVALID_ARGUMENT, "The path does not contain a valid league key."));
+  services.when_shown(x, league_address(get->league()), [&services, x, get] {
     services.base.reader.ask(
-      *catalogue_data::find(number_of<CrestGet>), get, x->wanted, [x](const read_result& result) {
+      *catalogue_data::find(number_of<CrestGet>), get, x->wanted,
+      [x](const front::read_result& result) {
         const auto& reply = result.reply;
         x->stale_ms = std::max(x->stale_ms, result.stale_ms);
         Crest crest;
         if (!reply.ok() || !crest.ParseFromString(reply.body))
-          return x->refuse(problem_of({reply.ok() ? DAMAGED : reply.code, reply.text}));
+          return x->refuse(front::problem_of({reply.ok() ? DAMAGED : reply.code, reply.text}));
         x->respond(picture_response(crest.image(), x->request));
       });
   });
@@ -109,7 +114,7 @@ void serve_crest(league_services& services, const shared_exchange& x) {
 
 } // namespace
 
-void serve_league_page(league_services& services, const shared_exchange& x) {
+void serve_league_page(league_services& services, const front::shared_exchange& x) {
   auto& base = services.base;
   // The page is sent without content rather than wait for a leader or refuse the visitor.
   if ((!base.replicas && base.access.partition_without_leader())
@@ -119,10 +124,11 @@ void serve_league_page(league_services& services, const shared_exchange& x) {
     x->respond(page_without_content(services, *x));
 }
 
-void add_league_page_routes(route_list& routes, league_services& services) {
+void add_league_page_routes(front::route_list& routes, league_services& services) {
   const auto add_page = [&routes, &services](const std::string& path) {
-    auto& added = routes.add({"GET", path, "page", permission::anyone,
-                              std::bind_front(serve_league_page, std::ref(services)), outside_api});
+    auto& added
+      = routes.add({"GET", path, "page", permission::anyone,
+                    std::bind_front(serve_league_page, std::ref(services)), front::outside_api});
     added.is_rate_limited = false;
     added.is_shared = true;
   };
@@ -132,15 +138,16 @@ void add_league_page_routes(route_list& routes, league_services& services) {
   std::string address = "/league/{league}";
   for (int parts = 2; parts <= max_address_parts; ++parts, address += "/{more}")
     add_page(address);
-  routes.add({"GET", "/embed/{league}/{what}", "embedded-page", permission::anyone,
-              on_queue(services.pages, std::bind_front(write_embedded_page, std::ref(services))),
-              outside_api});
+  routes.add(
+    {"GET", "/embed/{league}/{what}", "embedded-page", permission::anyone,
+     front::on_queue(services.pages, std::bind_front(write_embedded_page, std::ref(services))),
+     front::outside_api});
   auto& crest
     = routes.add({"GET", "/v1/leagues/{league}/crest/image", "crest.image", permission::reader,
-                  std::bind_front(serve_crest, std::ref(services)), outside_api});
+                  std::bind_front(serve_crest, std::ref(services)), front::outside_api});
   crest.reads_replicas = true;
   // An image element cannot send the header.
-  crest.prepare = [](exchange& x) { x.wanted.level = consistency::replica; };
+  crest.prepare = [](front::exchange& x) { x.wanted.level = front::consistency::replica; };
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -10,7 +10,7 @@
 #include <cstring>
 #include <map>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -26,7 +26,7 @@ public:
 
   tl::expected<SearchResults, refusal> run() {
     // Every league is needed, and updating the whole view is quicker than one league at a time.
-    if (const auto updated = leagues_.views().find(nodes::league_view, {}); !updated)
+    if (const auto updated = leagues_.views().find(league_view, {}); !updated)
       return tl::unexpected{updated.error()};
     leagues_.each({}, [this](const shared_league& x) {
       if (!x->divisions.empty())
@@ -123,17 +123,17 @@ private:
       out.set_team(std::string{x.own->text(x.team->key, x.team->end)});
       const auto& keeper = x.own->shown_as();
       auto& views = leagues_.views();
-      const auto team = views.find(nodes::league_view, {out.pyramid(), "team", out.team()});
-      const auto club = views.find(nodes::league_view,
-                                   {keeper, "club", team_id(keeper, out.pyramid(), out.team())});
+      const auto team = views.find(league_view, {out.pyramid(), "team", out.team()});
+      const auto club
+        = views.find(league_view, {keeper, "club", team_id(keeper, out.pyramid(), out.team())});
       if (!team || !club)
         return tl::unexpected{team ? club.error() : team.error()};
       // It has left during the search.
       if (!*team)
         return {};
-      out.set_name(team->value_or(nodes::LeagueRow{}).team().name());
+      out.set_name(team->value_or(LeagueRow{}).team().name());
       if (x.shows_club())
-        out.set_club_name(club->value_or(nodes::LeagueRow{}).club().name());
+        out.set_club_name(club->value_or(LeagueRow{}).club().name());
       out.set_division_name(x.own->divisions[x.team->division].name);
       out.set_pyramid_name(x.shown->name);
     }
@@ -150,19 +150,20 @@ private:
 
 } // namespace
 
-tl::expected<SearchResults, problem> search_leagues(league_directory& directory, consistency level,
-                                                    const SearchRequest& request,
-                                                    const Grant& who) {
+tl::expected<SearchResults, front::problem> search_leagues(league_directory& directory,
+                                                           front::consistency level,
+                                                           const SearchRequest& request,
+                                                           const Grant& who) {
   if (count_code_points(request.q()).value_or(SIZE_MAX) > max_search_code_points)
     return tl::unexpected{
-      wrong(INVALID_ARGUMENT,
-            phrase("route.search-too-long",
-                   "A search can have at most {limit} characters. Enter fewer words.",
-                   {{"limit", max_search_code_points}}),
-            "q")};
+      front::wrong(INVALID_ARGUMENT,
+                   phrase("route.search-too-long",
+                          "A search can have at most {limit} characters. Enter fewer words.",
+                          {{"limit", max_search_code_points}}),
+                   "q")};
   directory_reader leagues{directory, level, who};
   return directory_search{leagues, request}.run().map_error(
-    [](const refusal& why) { return problem_of(why); });
+    [](const refusal& why) { return front::problem_of(why); });
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -6,7 +6,7 @@
 
 #include <cstddef>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// Results on one page of a search.
 inline constexpr std::size_t search_page_size = 25;
@@ -14,7 +14,9 @@ inline constexpr std::size_t search_page_size = 25;
 inline constexpr std::size_t max_search_code_points = 100;
 
 /// Finds one page of what `who` may read; `Grant{}` is a visitor. Blocks.
-tl::expected<SearchResults, problem> search_leagues(league_directory& directory, consistency level,
-                                                    const SearchRequest& request, const Grant& who);
+tl::expected<SearchResults, front::problem> search_leagues(league_directory& directory,
+                                                           front::consistency level,
+                                                           const SearchRequest& request,
+                                                           const Grant& who);
 
-} // namespace touchline::front
+} // namespace touchline::server

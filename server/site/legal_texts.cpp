@@ -4,33 +4,35 @@
 #include "server/shared/gateway/joined_leagues.hpp"
 #include "server/shared/gateway/league_problems.hpp"
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
 /// The route needs no account, so a token is checked only when it matters.
 void identify_reader(league_services& services, const std::optional<std::string>& token,
-                     const grant_callback& done) {
+                     const front::grant_callback& done) {
   if (!token)
     return done(Grant{});
-  services.base.tokens.authenticate(*token, [&services, done](tl::expected<Grant, problem> grant) {
-    if (!grant)
-      return done(std::move(grant));
-    extend_grant(services.rules, std::move(*grant), done);
-  });
+  services.base.tokens.authenticate(*token,
+                                    [&services, done](tl::expected<Grant, front::problem> grant) {
+                                      if (!grant)
+                                        return done(std::move(grant));
+                                      extend_grant(services.rules, std::move(*grant), done);
+                                    });
 }
 
 } // namespace
 
 void find_legal_texts(league_services& services, const league_sources& from,
                       const std::string& pyramid, const std::optional<std::string>& token,
-                      const std::function<void(tl::expected<LegalTexts, problem>)>& done) {
-  const auto parse = [done](const read_result& result) {
+                      const std::function<void(tl::expected<LegalTexts, front::problem>)>& done) {
+  const auto parse = [done](const front::read_result& result) {
     const auto& reply = result.reply;
     LegalTexts texts;
     // No league has such texts until an upgrade is finished.
     if (reply.code != UNSUPPORTED && (!reply.ok() || !texts.ParseFromString(reply.body)))
-      return done(tl::unexpected{problem_of({reply.ok() ? DAMAGED : reply.code, reply.text})});
+      return done(
+        tl::unexpected{front::problem_of({reply.ok() ? DAMAGED : reply.code, reply.text})});
     done(std::move(texts));
   };
   const auto read = [&services, level = from.level, pyramid, parse] {
@@ -39,27 +41,27 @@ void find_legal_texts(league_services& services, const league_sources& from,
     services.base.reader.ask(*catalogue_data::find(number_of<LegalGet>), std::move(get), {level},
                              parse);
   };
-  const auto read_as = [pyramid, read, done](const tl::expected<Grant, problem>& who) {
+  const auto read_as = [pyramid, read, done](const tl::expected<Grant, front::problem>& who) {
     if (!who)
       return done(tl::unexpected{who.error()});
     if (!is_insider(*who, pyramid))
       return done(tl::unexpected{suspended_league(*who)});
     read();
   };
-  const auto ask
-    = [&services, token, read, read_as, done](const tl::expected<publication, problem>& rules) {
-        if (!rules)
-          return done(tl::unexpected{rules.error()});
-        if (rules->is_removed) {
-          LegalTexts none;
-          none.set_revision(content_revision(none));
-          return done(std::move(none));
-        }
-        if (rules->is_suspended)
-          return identify_reader(services, token, read_as);
-        read();
-      };
+  const auto ask = [&services, token, read, read_as,
+                    done](const tl::expected<publication, front::problem>& rules) {
+    if (!rules)
+      return done(tl::unexpected{rules.error()});
+    if (rules->is_removed) {
+      LegalTexts none;
+      none.set_revision(content_revision(none));
+      return done(std::move(none));
+    }
+    if (rules->is_suspended)
+      return identify_reader(services, token, read_as);
+    read();
+  };
   from.published.find_access("site/" + pyramid, ask);
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// People must be able to read a privacy notice before they sign in, so a private league's texts
 /// are public too. A league without them, a removed one and an unused key all look the same.
@@ -16,6 +16,6 @@ namespace touchline::front {
 /// `pyramid` must be a valid key. `done` is called at once or later, on any thread.
 void find_legal_texts(league_services& services, const league_sources& from,
                       const std::string& pyramid, const std::optional<std::string>& token,
-                      const std::function<void(tl::expected<LegalTexts, problem>)>& done);
+                      const std::function<void(tl::expected<LegalTexts, front::problem>)>& done);
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -8,8 +8,8 @@
 #include "messages/runtime/account_name.hpp"
 #include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/common_phrases.hpp"
-#include "server/shared/gateway/link_keys.hpp"
 #include "server/exports/calendar_parts.hpp"
+#include "server/shared/gateway/link_keys.hpp"
 #include "server/shared/gateway/moved_teams.hpp"
 #include "server/shared/reads/optional_reads.hpp"
 
@@ -17,7 +17,7 @@
 #include <tuple>
 #include <utility>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -83,7 +83,7 @@ FixtureList shared_list_of(const FixtureList& list, const std::string& team,
 }
 
 /// Empty if the team has no season. A guest has only those of its cups.
-FixtureList current_list_of(nodes::optional_reads& reads, const TeamDetails& team) {
+FixtureList current_list_of(optional_reads& reads, const TeamDetails& team) {
   if (!team.season().empty())
     return reads.of_season<FixtureList, FixtureListGet>(team.league(), team.season());
   EnteredCupList question;
@@ -95,33 +95,33 @@ FixtureList current_list_of(nodes::optional_reads& reads, const TeamDetails& tea
   return {};
 }
 
-std::string league_name_of(nodes::optional_reads& reads, const std::string& pyramid) {
+std::string league_name_of(optional_reads& reads, const std::string& pyramid) {
   auto league = reads.of_league<League, PyramidDescribe>(pyramid);
   if (!league.joined_to().empty())
     league = reads.of_league<League, PyramidDescribe>(league.joined_to());
   return league.settings().name();
 }
 
-tl::expected<std::vector<calendar_part>, problem> read_unfiltered_parts(league_services& services,
-                                                                        const std::string& team,
-                                                                        const FixtureList& list) {
+tl::expected<std::vector<calendar_part>, front::problem> read_unfiltered_parts(
+  league_services& services, const std::string& team, const FixtureList& list) {
   if (list.teams().empty())
     return {};
   const auto address = "fixture-manager/" + list.league() + '/' + list.season();
-  if (const auto written = wait_for_records(services.base.access, address); !written)
-    return tl::unexpected{problem_of(written.error())};
+  if (const auto written = front::wait_for_records(services.base.access, address); !written)
+    return tl::unexpected{front::problem_of(written.error())};
   const auto stamp_ms = last_change_ms(services.base.access.store(), address);
   if (!stamp_ms)
-    return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};
+    return tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())};
   Grant server;
   server.set_role(OPERATOR);
   return read_calendar_parts(services, server, team, list, *stamp_ms);
 }
 
-problem shared_team_left() {
-  return wrong(NOT_FOUND, phrase("route.link-team-left",
-                                 "This team no longer plays in the league. Ask the club for its "
-                                 "fixtures."));
+front::problem shared_team_left() {
+  return front::wrong(NOT_FOUND,
+                      phrase("route.link-team-left",
+                             "This team no longer plays in the league. Ask the club for its "
+                             "fixtures."));
 }
 
 void add_shared_match(const calendar_part& part, const Fixture& match, const std::string& team,
@@ -150,28 +150,30 @@ void add_shared_match(const calendar_part& part, const Fixture& match, const std
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 void check_team_link(league_services& services, const std::string& key,
                      const shared_team_callback& done) {
-  const auto with_link = [&services, done](const tl::expected<checked_link, problem>& found) {
-    if (!found || found->link.teams().empty())
-      return done(tl::unexpected{found ? revoked_link() : found.error()});
-    const auto with_maker =
-      [done, place = team_of_link(found->link)](const tl::expected<Grant, problem>& maker) {
-        if (maker)
-          return done(shared_team{*maker, place});
-        // The refusal would name the maker.
-        const bool is_final = maker.error().code == FORBIDDEN;
-        done(tl::unexpected{is_final ? revoked_link() : wrong(UNAVAILABLE, records_unavailable())});
+  const auto with_link
+    = [&services, done](const tl::expected<checked_link, front::problem>& found) {
+        if (!found || found->link.teams().empty())
+          return done(tl::unexpected{found ? revoked_link() : found.error()});
+        const auto with_maker = [done, place = team_of_link(found->link)](
+                                  const tl::expected<Grant, front::problem>& maker) {
+          if (maker)
+            return done(shared_team{*maker, place});
+          // The refusal would name the maker.
+          const bool is_final = maker.error().code == FORBIDDEN;
+          done(tl::unexpected{is_final ? revoked_link()
+                                       : front::wrong(UNAVAILABLE, front::records_unavailable())});
+        };
+        extend_grant(services.rules, grant_of_maker(found->maker), with_maker);
       };
-    extend_grant(services.rules, grant_of_maker(found->maker), with_maker);
-  };
   check_link(services.base.client, services.published, services.base.key, key, link_scope::team,
              with_link);
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
-tl::expected<shared_fixtures, problem> read_shared_fixtures(league_services& services,
-                                                            const Grant& maker,
-                                                            const team_place& place) {
-  nodes::optional_reads reads{services.base.access};
+tl::expected<shared_fixtures, front::problem> read_shared_fixtures(league_services& services,
+                                                                   const Grant& maker,
+                                                                   const team_place& place) {
+  optional_reads reads{services.base.access};
   auto team = reads.read<TeamDetails>(team_request(place.pyramid, place.team));
   bool may_share = may_share_team(maker, place);
   for (int moves = 0; const auto moved = moved_team(team, moves); ++moves) {
@@ -184,14 +186,14 @@ tl::expected<shared_fixtures, problem> read_shared_fixtures(league_services& ser
   const auto list = plays ? current_list_of(reads, team) : FixtureList{};
   shared_fixtures out{team.team(), team.name(), plays ? league_name_of(reads, pyramid) : "", {}};
   if (const auto& failure = reads.failure())
-    return tl::unexpected{problem_of(*failure)};
+    return tl::unexpected{front::problem_of(*failure)};
   if (!may_share)
     return tl::unexpected{revoked_link()};
   if (!plays)
     return tl::unexpected{shared_team_left()};
   const auto rules = services.published.wait_for("team/" + pyramid + '/' + team.team());
   if (rules.is_assumed)
-    return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};
+    return tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())};
   if (rules.is_removed)
     return tl::unexpected{shared_team_left()};
   auto parts = read_unfiltered_parts(services, team.team(), list);
@@ -222,4 +224,4 @@ TeamFixtures list_shared_fixtures(const shared_fixtures& from) {
   return out;
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

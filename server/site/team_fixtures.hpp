@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// The team that a link was made for, and the current rights of its maker.
 struct shared_team {
@@ -20,7 +20,7 @@ struct shared_team {
   team_place place;
 };
 
-using shared_team_callback = std::function<void(const tl::expected<shared_team, problem>&)>;
+using shared_team_callback = std::function<void(const tl::expected<shared_team, front::problem>&)>;
 
 /// UNAUTHENTICATED if the link no longer works. `done` is called at once or later, on any thread.
 void check_team_link(league_services& services, const std::string& key,
@@ -38,11 +38,11 @@ struct shared_fixtures {
 
 /// Follows the team if it has moved into another league. UNAUTHENTICATED if `maker` may no longer
 /// share it, and NOT_FOUND if it has left. Blocks.
-tl::expected<shared_fixtures, problem> read_shared_fixtures(league_services& services,
-                                                            const Grant& maker,
-                                                            const team_place& place);
+tl::expected<shared_fixtures, front::problem> read_shared_fixtures(league_services& services,
+                                                                   const Grant& maker,
+                                                                   const team_place& place);
 
 /// The same matches as one list.
 TeamFixtures list_shared_fixtures(const shared_fixtures& from);
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -2,7 +2,7 @@
 
 #include "messages/league/pyramid.hpp"
 
-namespace touchline::front {
+namespace touchline::server {
 
 bool visitor_reads::shows_results(const std::string& competition) const {
   const std::string pyramid{pyramid_of(competition)};
@@ -23,17 +23,17 @@ void visitor_reads::ask_checked(const message_info& info, const shared_message& 
   const auto ask = [&services, level = sources_.level, &info, get, reply, done,
                     pyramid](const publication& rules) {
     services.base.reader.ask(
-      info, get, {level, 0, rules.covers_until_ms}, [=](const read_result& result) {
+      info, get, {level, 0, rules.covers_until_ms}, [=](const front::read_result& result) {
         const auto& x = result.reply;
         if (!x.ok() || !reply->ParseFromString(x.body))
-          return done(tl::unexpected{problem_of({x.ok() ? DAMAGED : x.code, x.text})});
+          return done(tl::unexpected{front::problem_of({x.ok() ? DAMAGED : x.code, x.text})});
         filter_message({}, pyramid, rules, *reply);
         done(reply);
       });
   };
   auto& published = sources_.published;
   published.find_access(address, [&services, &published, address, pyramid, reply, done,
-                                  ask](const tl::expected<publication, problem>& rules) {
+                                  ask](const tl::expected<publication, front::problem>& rules) {
     if (!rules)
       return done(tl::unexpected{rules.error()});
     if (const auto why = check_reader({}, pyramid, *rules, services.base.config.public_reads))
@@ -42,4 +42,4 @@ void visitor_reads::ask_checked(const message_info& info, const shared_message& 
   }); // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

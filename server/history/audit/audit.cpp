@@ -27,7 +27,7 @@
 #include <iterator>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -56,7 +56,7 @@ struct stored_pyramid {
   /// The cups that the team manager knows.
   std::vector<FixtureManagerState> cups;
   /// Messages on their way, and dead letters.
-  const std::vector<open_step>* open = nullptr;
+  const std::vector<nodes::open_step>* open = nullptr;
 
   std::string team_address(const std::string& team) const { return "team/" + key + '/' + team; }
 };
@@ -82,7 +82,7 @@ tl::expected<std::vector<std::string>, std::string> list_entities(const storage:
   std::vector<std::string> all;
   for (const auto* kind : {"pyramid/", "sponsor-manager/", "team-manager/", "team/",
                            "transfer-manager/", "treasury/"}) {
-    auto addresses = addresses_with(from, kind);
+    auto addresses = nodes::addresses_with(from, kind);
     if (!addresses)
       return addresses;
     std::ranges::move(*addresses, std::back_inserter(all));
@@ -130,7 +130,7 @@ load_result load_seasons(const audit_source& from, stored_pyramid& out) {
 tl::expected<stored_pyramid, std::string> load_pyramid(const audit_source& from,
                                                        const std::vector<std::string>& entities,
                                                        const std::string& key,
-                                                       const std::vector<open_step>& open) {
+                                                       const std::vector<nodes::open_step>& open) {
   stored_pyramid out;
   out.key = key;
   out.open = &open;
@@ -153,7 +153,7 @@ tl::expected<stored_pyramid, std::string> load_pyramid(const audit_source& from,
 /// Whether a message of one of these types is on its way to an entity: what it holds is old then.
 template <class... Messages>
 bool waits_for(const stored_pyramid& x, const std::string& address) {
-  return std::ranges::any_of(*x.open, [&](const open_step& step) {
+  return std::ranges::any_of(*x.open, [&](const nodes::open_step& step) {
     return step.to == address && ((step.number == number_of<Messages>) || ...);
   });
 }
@@ -230,7 +230,8 @@ void audit_seasons(const stored_pyramid& x, pyramid_audit& out) {
 }
 
 void audit_cups(const stored_pyramid& x, pyramid_audit& out) {
-  const auto is_behind = std::ranges::count(*x.open, "team-manager/" + x.key, &open_step::to) > 0;
+  const auto is_behind
+    = std::ranges::count(*x.open, "team-manager/" + x.key, &nodes::open_step::to) > 0;
   for (const auto& cup : x.cups) {
     // It was removed, and the team manager has still to hear of that.
     if (!cup.has_cup())
@@ -452,7 +453,8 @@ void add_partners(const League& league, std::set<std::string>& out) {
 }
 
 /// The balances that left joined leagues have arrived in others, or are on their way.
-void audit_carried_money(const std::vector<open_step>& open, std::vector<pyramid_audit>& all) {
+void audit_carried_money(const std::vector<nodes::open_step>& open,
+                         std::vector<pyramid_audit>& all) {
   std::map<std::string, int64_t> sums;
   for (const auto& step : open)
     if (BalanceCarry payment;
@@ -473,22 +475,23 @@ void audit_carried_money(const std::vector<open_step>& open, std::vector<pyramid
 } // namespace
 
 tl::expected<std::vector<pyramid_audit>, std::string> audit_store(const storage::store& from) {
-  auto open = read_open_steps(from);
+  auto open = nodes::read_open_steps(from);
   return open ? audit_store(from, *open) : tl::unexpected{open.error().text + '.'};
 }
 
 tl::expected<std::vector<pyramid_audit>, std::string> audit_store(
-  const storage::store& from, const std::vector<open_step>& open) {
+  const storage::store& from, const std::vector<nodes::open_step>& open) {
   const auto entities = list_entities(from);
   if (!entities)
     return tl::unexpected{entities.error()};
-  return audit_states([&from](const std::string& address) { return read_state(from, address); },
-                      *entities, open);
+  return audit_states(
+    [&from](const std::string& address) { return nodes::read_state(from, address); }, *entities,
+    open);
 }
 
 tl::expected<std::vector<pyramid_audit>, std::string> audit_states(
   const audit_source& from, const std::vector<std::string>& entities,
-  const std::vector<open_step>& open) {
+  const std::vector<nodes::open_step>& open) {
   std::vector<pyramid_audit> result;
   std::set<std::string> partners;
   for (const auto& address : entities) {
@@ -516,4 +519,4 @@ tl::expected<std::vector<pyramid_audit>, std::string> audit_states(
   return result;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

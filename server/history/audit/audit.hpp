@@ -13,8 +13,10 @@
 #include <vector>
 
 namespace touchline::nodes {
-
 struct open_step;
+} // namespace touchline::nodes
+
+namespace touchline::server {
 
 /// The money of a pyramid in one currency, in minor units. Nothing is lost when `balances` and
 /// `in_transfers` and `outside` make up `capital` and `from_sponsors`, and `paid_by_sponsors` is
@@ -77,7 +79,7 @@ tl::expected<std::vector<pyramid_audit>, std::string> audit_store(const storage:
 
 /// The same for who knows already what is on its way: `open` is `read_open_steps` of the store.
 tl::expected<std::vector<pyramid_audit>, std::string> audit_store(
-  const storage::store& from, const std::vector<open_step>& open);
+  const storage::store& from, const std::vector<nodes::open_step>& open);
 
 /// Gives the saved state of the entity at an address, which is empty if there is none.
 using audit_source = std::function<tl::expected<std::string, std::string>(const std::string&)>;
@@ -85,6 +87,6 @@ using audit_source = std::function<tl::expected<std::string, std::string>(const 
 /// The same for states that are not in a store. `entities` are their addresses, sorted.
 tl::expected<std::vector<pyramid_audit>, std::string> audit_states(
   const audit_source& from, const std::vector<std::string>& entities,
-  const std::vector<open_step>& open);
+  const std::vector<nodes::open_step>& open);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -4,8 +4,8 @@
 #include "nodes/cluster/health/troubles.hpp"
 #include "nodes/cluster/replicas/log_conflicts.hpp"
 #include "nodes/records/stored_flows.hpp"
-#include "server/program/league_command_line.hpp"
 #include "server/history/audit/audit.hpp"
+#include "server/program/league_command_line.hpp"
 #include "text/counted.hpp"
 
 #include <algorithm>
@@ -13,7 +13,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -75,11 +75,11 @@ void print_text(const pyramid_audit& x) {
 }
 
 /// What a node of the cluster says about open conflicts; empty if none says anything.
-tl::expected<std::string, refusal> conflicts_of_cluster(const common_options& options) {
-  auto access = connect_for_command(options);
+tl::expected<std::string, refusal> conflicts_of_cluster(const nodes::common_options& options) {
+  auto access = nodes::connect_for_command(options);
   if (!access)
     return tl::unexpected{access.error()};
-  for (auto& node : read_statuses(**access))
+  for (auto& node : nodes::read_statuses(**access))
     for (auto& x : node.trouble())
       if (x.kind() == cluster::conflict_trouble)
         return x.text();
@@ -88,34 +88,34 @@ tl::expected<std::string, refusal> conflicts_of_cluster(const common_options& op
 
 /// Each side of a conflict adds up by itself, although it lacks acknowledged commands.
 int fail_for_conflicts(const std::string& conflicts) {
-  return fail("The audit cannot pass until this conflict is resolved: " + conflicts + '.');
+  return nodes::fail("The audit cannot pass until this conflict is resolved: " + conflicts + '.');
 }
 
-int print_audit(const common_options& options) {
+int print_audit(const nodes::common_options& options) {
   if (options.connect) {
     const auto conflicts = conflicts_of_cluster(options);
     if (!conflicts)
-      return fail(conflicts.error().text);
+      return nodes::fail(conflicts.error().text);
     if (!conflicts->empty())
       return fail_for_conflicts(*conflicts);
   }
-  auto store = open_records(options, expected_reads::all_states);
+  auto store = nodes::open_records(options, nodes::expected_reads::all_states);
   if (!store)
-    return fail(store.error());
+    return nodes::fail(store.error());
   if (const auto conflicts = cluster::describe_stored_conflicts(**store); !conflicts.empty())
     return fail_for_conflicts(conflicts);
-  auto open = read_open_steps(**store);
+  auto open = nodes::read_open_steps(**store);
   if (!open)
-    return fail(open.error().text + '.');
+    return nodes::fail(open.error().text + '.');
   auto pyramids = audit_store(**store, *open);
   if (!pyramids)
-    return fail(pyramids.error());
+    return nodes::fail(pyramids.error());
   auto sound
     = std::ranges::all_of(*pyramids, [](const pyramid_audit& x) { return x.problems.empty(); });
-  auto dead
-    = std::ranges::count_if(*open, [](const open_step& x) { return !x.dead_letter.empty(); });
+  auto dead = std::ranges::count_if(
+    *open, [](const nodes::open_step& x) { return !x.dead_letter.empty(); });
   auto waiting = static_cast<int64_t>(open->size()) - dead;
-  if (options.format == output_format::json) {
+  if (options.format == nodes::output_format::json) {
     json out{{"adds_up", sound},
              {"messages_on_the_way", waiting},
              {"dead_letters", dead},
@@ -130,18 +130,18 @@ int print_audit(const common_options& options) {
               << (sound ? "Everything adds up.\n" : "The data is inconsistent.\n");
   }
   if (!std::cout.flush())
-    return fail("Cannot write to standard output.");
-  return sound ? 0 : fail("The audit found inconsistent data. See its report for details.");
+    return nodes::fail("Cannot write to standard output.");
+  return sound ? 0 : nodes::fail("The audit found inconsistent data. See its report for details.");
 }
 
 } // namespace
 
-void add_audit_command(CLI::App& app, arguments& args, chosen_command& chosen) {
+void add_audit_command(CLI::App& app, nodes::arguments& args, nodes::chosen_command& chosen) {
   auto* audit
     = app.add_subcommand("audit", "Check the stored teams, players and money for consistency");
   audit->footer("The exit status is 1 if the audit finds a problem.");
-  add_report_output(*audit, args);
-  on_chosen(*audit, args, chosen, print_audit);
+  nodes::add_report_output(*audit, args);
+  nodes::on_chosen(*audit, args, chosen, print_audit);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

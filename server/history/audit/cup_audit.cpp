@@ -6,7 +6,7 @@
 
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 std::vector<std::string> cup_problems(const actors::FixtureManagerState& cup) {
   const auto model = actors::model_of_cup(actors::parts_of_cup(cup));
@@ -27,4 +27,4 @@ std::vector<std::string> cup_problems(const actors::FixtureManagerState& cup) {
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

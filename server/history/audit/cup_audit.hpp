@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// One sentence for each match that the bracket needs and the cup does not have, and for each match
 /// in force that the bracket does not need.
 std::vector<std::string> cup_problems(const actors::FixtureManagerState& cup);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

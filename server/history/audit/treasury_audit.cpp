@@ -10,7 +10,7 @@
 #include <tuple>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -60,4 +60,4 @@ void audit_treasury(const Treasury& records, const std::map<std::string, TeamDet
                     team, sum, currency, kind));
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Whether only the treasury books this kind of ledger entry.
 bool is_account_kind(const std::string& kind);
@@ -20,4 +20,4 @@ void audit_treasury(const Treasury& records, const std::map<std::string, TeamDet
                     const std::function<bool(const std::string&)>& is_in_transit,
                     std::vector<std::string>& problems);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

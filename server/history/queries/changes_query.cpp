@@ -7,7 +7,7 @@
 
 #include <map>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -24,11 +24,11 @@ const char* released_kind(HistoryEntry::Kind kind) {
   return known == names.end() ? nullptr : known->second;
 }
 
-bool has_released_kind(const nodes::entry_group& group) {
+bool has_released_kind(const entry_group& group) {
   return released_kind(group.kind) != nullptr;
 }
 
-void describe_change(const nodes::history_entry& entry, LeagueChanges::Entry& out) {
+void describe_change(const history_entry& entry, LeagueChanges::Entry& out) {
   const auto json_of = [](const auto& value) { return value ? nodes::direct_json(*value) : ""; };
   const auto& fact = entry.facts.front();
   out.set_id(entry.id);
@@ -49,7 +49,7 @@ void describe_change(const nodes::history_entry& entry, LeagueChanges::Entry& ou
 query_result<ChangesGet> list_changes(const ChangesGet& asked, const league_query& query) {
   if (const auto why = check_key(field_names::season_key, asked.season()))
     return query.invalid("season", *why);
-  if (const auto written = wait_for_all_records(query.access); !written)
+  if (const auto written = front::wait_for_all_records(query.access); !written)
     return tl::unexpected{written.error()};
   auto& reader = query.services.histories.history;
   const auto found = reader.read({.season = asked.season(),
@@ -59,7 +59,7 @@ query_result<ChangesGet> list_changes(const ChangesGet& asked, const league_quer
                                   .limit = max_league_changes,
                                   .is_wanted_group = has_released_kind});
   if (!found)
-    return refuse(UNAVAILABLE, records_unavailable());
+    return refuse(UNAVAILABLE, front::records_unavailable());
   LeagueChanges out;
   out.set_complete(true);
   for (const auto& x : found->entries)
@@ -69,4 +69,4 @@ query_result<ChangesGet> list_changes(const ChangesGet& asked, const league_quer
   return out;
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -10,14 +10,14 @@
 
 #include <algorithm>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
 /// The number of the command that an entry is shown as; 0 for an entry that only follows from one.
 /// Three decisions reach a season through another entity: a result that clubs agreed on, a
 /// division's part of a schedule change, and the start of the next season.
-uint32_t decision_of(const nodes::history_entry& entry) {
+uint32_t decision_of(const history_entry& entry) {
   const auto message = entry.cause.message();
   if (message == number_of<SeasonRelease> && !entry.facts.empty())
     return number_of<SeasonNext>;
@@ -26,18 +26,18 @@ uint32_t decision_of(const nodes::history_entry& entry) {
   return entry.cause.from().empty() || is_passed_on ? message : 0;
 }
 
-void describe_decided_match(const nodes::history_value& value, Fixture& out) {
-  out = nodes::history_as<Fixture>(value);
+void describe_decided_match(const history_value& value, Fixture& out) {
+  out = history_as<Fixture>(value);
   out.clear_listed();
   out.clear_listed_slot();
 }
 
 /// Adds the field that says what a fact decided, if there is one.
-void add_decided(const nodes::history_fact& fact, History::Entry& out) {
+void add_decided(const history_fact& fact, History::Entry& out) {
   switch (fact.kind) {
     case HistoryEntry::FIXTURES_CREATED:
       out.set_changed(static_cast<uint32_t>(
-        nodes::history_as<actors::FixtureManagerEvent::Generated>(fact.after).fixtures_size()));
+        history_as<actors::FixtureManagerEvent::Generated>(fact.after).fixtures_size()));
       break;
     case HistoryEntry::RULES_CHANGED:
       out.set_rules_changed(true);
@@ -45,22 +45,21 @@ void add_decided(const nodes::history_fact& fact, History::Entry& out) {
     case HistoryEntry::FILE_IMPORTED:
     case HistoryEntry::IMPORT_UNDONE:
       out.mutable_import()->set_id(fact.key);
-      out.mutable_import()->set_file(nodes::history_as<SeasonImport>(fact.after).file());
+      out.mutable_import()->set_file(history_as<SeasonImport>(fact.after).file());
       out.mutable_import()->set_undone(fact.kind == HistoryEntry::IMPORT_UNDONE);
       break;
     case HistoryEntry::TEAMS_MERGED:
       out.set_duplicate(fact.team);
       break;
     case HistoryEntry::POINTS_ADJUSTED:
-      *out.mutable_adjustment() = nodes::history_as<Adjustment>(fact.after);
+      *out.mutable_adjustment() = history_as<Adjustment>(fact.after);
       break;
     case HistoryEntry::TEAM_WITHDRAWN:
-      *out.mutable_withdrawal() = nodes::history_as<Withdrawal>(fact.after);
+      *out.mutable_withdrawal() = history_as<Withdrawal>(fact.after);
       break;
     case HistoryEntry::SEASON_ENDED_EARLY:
     case HistoryEntry::EARLY_END_CANCELLED:
-      out.mutable_ended()->set_how(
-        Ending_Name(nodes::history_as<SeasonRules>(fact.after).ending()));
+      out.mutable_ended()->set_how(Ending_Name(history_as<SeasonRules>(fact.after).ending()));
       out.mutable_ended()->set_reason(fact.reason);
       break;
     default:
@@ -68,7 +67,7 @@ void add_decided(const nodes::history_fact& fact, History::Entry& out) {
   }
 }
 
-void describe_decision(const nodes::history_entry& entry, History::Entry& out) {
+void describe_decision(const history_entry& entry, History::Entry& out) {
   const auto* message = catalogue_data::find(decision_of(entry));
   out.set_position(entry.position);
   out.set_at_ms(entry.handled_ms);
@@ -77,7 +76,7 @@ void describe_decision(const nodes::history_entry& entry, History::Entry& out) {
   out.set_message(message ? message->name : "?");
   uint32_t changed = 0;
   for (const auto& fact : entry.facts)
-    if (nodes::is_match_change(fact.kind) && ++changed <= max_history_fixtures) {
+    if (is_match_change(fact.kind) && ++changed <= max_history_fixtures) {
       auto& match = *out.add_fixtures();
       if (fact.before)
         describe_decided_match(fact.before, *match.mutable_before());
@@ -103,7 +102,7 @@ query_result<HistoryGet> list_decisions(const HistoryGet& asked, const league_qu
   if (const auto checked = check_positive_numbers(asked, query); !checked)
     return tl::unexpected{checked.error()};
   const auto address = "fixture-manager/" + asked.league() + '/' + asked.season();
-  if (const auto written = wait_for_records(query.access, address); !written)
+  if (const auto written = front::wait_for_records(query.access, address); !written)
     return tl::unexpected{written.error()};
   const size_t limit = asked.has_limit() ? asked.limit() : max_history_entries;
   const auto page = query.services.histories.history.read(
@@ -111,10 +110,10 @@ query_result<HistoryGet> list_decisions(const HistoryGet& asked, const league_qu
      .seasons_of = {asked.league()},
      .before_position = asked.has_after() ? asked.after() : asked.before(),
      .limit = std::min(limit, max_history_entries),
-     .is_wanted = [](const nodes::history_entry& x) { return decision_of(x) != 0; },
+     .is_wanted = [](const history_entry& x) { return decision_of(x) != 0; },
      .with_former_goals = true});
   if (!page)
-    return refuse(UNAVAILABLE, records_unavailable());
+    return refuse(UNAVAILABLE, front::records_unavailable());
   History out;
   for (const auto& entry : page->entries)
     describe_decision(entry, *out.add_entries());
@@ -123,4 +122,4 @@ query_result<HistoryGet> list_decisions(const HistoryGet& asked, const league_qu
   return out;
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

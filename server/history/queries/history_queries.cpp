@@ -7,19 +7,19 @@
 #include "server/shared/gateway/route_groups.hpp"
 #include "server/shared/structure/league_structure.hpp"
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
 query_result<HistoryRequest> list_league_history(const HistoryRequest& asked,
                                                  const league_query& query) {
-  if (const auto written = wait_for_all_records(query.access); !written)
+  if (const auto written = front::wait_for_all_records(query.access); !written)
     return tl::unexpected{written.error()};
-  return nodes::read_joined_structure(query.current.views(), asked.pyramid())
+  return read_joined_structure(query.current.views(), asked.pyramid())
     .and_then([&](const auto& found) {
       auto& reader = query.services.histories.history;
       return sees_all(query.who, asked.pyramid())
-               ? nodes::read_league_history(reader, found.league, asked)
+               ? read_league_history(reader, found.league, asked)
                : read_secretary_history(reader, found.league, asked, query.who);
     });
 }
@@ -46,4 +46,4 @@ void add_history_queries(application& app) {
   add_league_query<MinutesGet>(app, list_minutes, minutes_pool);
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -4,7 +4,7 @@
 #include "messages/league/administration/division_history.hpp"
 #include "server/shared/gateway/league_query.hpp"
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// The most decisions on a page, and the most matches that one decision lists.
 inline constexpr std::size_t max_history_entries = 200;
@@ -21,4 +21,4 @@ query_result<ChangesGet> list_changes(const ChangesGet& asked, const league_quer
 tl::expected<void, refusal> check_positive_numbers(const google::protobuf::Message& asked,
                                                    const league_query& query);
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -8,9 +8,9 @@
 #include <algorithm>
 #include <set>
 
-namespace touchline::front {
+namespace touchline::server {
 
-history_services::history_services(nodes::league_access& access, query_pools& pools)
+history_services::history_services(nodes::league_access& access, front::query_pools& pools)
   : history{access.store()},
     minutes{access.store(), max_minutes_cache_bytes},
     access_{access},
@@ -35,17 +35,17 @@ void history_services::find_old_leagues() {
 /// uses only the store and so activates no entity. After a failure, the first request does the
 /// work.
 void history_services::preload(std::vector<std::string> pyramids) {
-  if (pyramids.empty() || history.cache().cached_bytes() > nodes::max_history_cache_bytes / 2)
+  if (pyramids.empty() || history.cache().cached_bytes() > max_history_cache_bytes / 2)
     return;
-  nodes::history_query query{
+  history_query query{
     .season = {}, .tenants = {pyramids.back()}, .pyramid = pyramids.back(), .limit = 1};
   pyramids.pop_back();
-  if (const auto keys = nodes::stored_competitions(access_, query.pyramid))
+  if (const auto keys = stored_competitions(access_, query.pyramid))
     query.seasons_of = *keys;
   // The newest season may have no results yet, and the one before it is then still in use.
   std::set<std::string> seasons;
   for (const auto& key : query.seasons_of)
-    if (const auto newest = nodes::newest_seasons_of(access_.store(), key, 2))
+    if (const auto newest = newest_seasons_of(access_.store(), key, 2))
       seasons.insert(newest->begin(), newest->end());
   query.desks_of = query.seasons_of;
   for (int i = 0; i < 2 && !seasons.empty(); ++i) {
@@ -65,4 +65,4 @@ void history_services::show_metrics(caf::actor_system& system) const {
                     history.cache().records_read() + minutes.cache().records_read());
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

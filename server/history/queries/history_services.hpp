@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// The memory of the cache of minute books.
 inline constexpr std::size_t max_minutes_cache_bytes = std::size_t{16} << 20;
@@ -23,29 +23,30 @@ inline constexpr std::size_t max_waiting_minute_reads = 256;
 inline constexpr std::uint64_t min_preloaded_records = 1'000;
 
 /// The readers are not thread safe, so each pool has one thread.
-inline constexpr query_pool history_pool{"history", 1, max_waiting_jobs, std::chrono::minutes{1}};
+inline constexpr query_pool history_pool{"history", 1, front::max_waiting_jobs,
+                                         std::chrono::minutes{1}};
 inline constexpr query_pool minutes_pool{"minutes", 1, max_waiting_minute_reads,
                                          std::chrono::minutes{1}};
 
 class history_services {
 public:
   /// Starts to read the oldest leagues in the background, until the cache is half full.
-  history_services(nodes::league_access& access, query_pools& pools);
+  history_services(nodes::league_access& access, front::query_pools& pools);
 
   void show_metrics(caf::actor_system& system) const;
 
   /// Only jobs of `history_pool` may use it.
-  nodes::history_reader history;
+  history_reader history;
   /// Only jobs of `minutes_pool` may use it. Visitors read minutes, so they must neither wait for
   /// a league's history nor push it out of the cache.
-  nodes::history_reader minutes;
+  history_reader minutes;
 
 private:
   void find_old_leagues();
   void preload(std::vector<std::string> pyramids);
 
   nodes::league_access& access_;
-  job_queue& history_jobs_;
+  front::job_queue& history_jobs_;
 };
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -18,11 +18,11 @@
 #include <utility>
 #include <vector>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
-class league_chat final : public chat_writer {
+class league_chat final : public front::chat_writer {
 public:
   league_chat(league_services& services, std::string pyramid, std::string language,
               std::string club_key)
@@ -32,34 +32,35 @@ public:
       language_{std::move(language)},
       club_key_{std::move(club_key)} {}
 
-  std::optional<problem> check() override {
+  std::optional<front::problem> check() override {
     if (pyramid_.empty())
-      return wrong(INVALID_ARGUMENT, "A chat belongs to one league. Set the parameter tenant.",
-                   "tenant");
+      return front::wrong(INVALID_ARGUMENT,
+                          "A chat belongs to one league. Set the parameter tenant.", "tenant");
     if (words().tag != language_)
-      return wrong(INVALID_ARGUMENT,
-                   "There is no translation for \"" + excerpt(language_)
-                     + "\". Use a two-letter tag, such as en or de.",
-                   "chat");
+      return front::wrong(INVALID_ARGUMENT,
+                          "There is no translation for \"" + excerpt(language_)
+                            + "\". Use a two-letter tag, such as en or de.",
+                          "chat");
     if (club().club() == club_key_)
       return std::nullopt;
     if (const auto& failure = reads_.failure())
-      return problem_of(*failure);
-    return wrong(INVALID_ARGUMENT,
-                 phrase("chat.unknown-club", "This league has no club \"{club}\". Choose another.",
-                        {{"club", excerpt(club_key_)}}),
-                 "chat");
+      return front::problem_of(*failure);
+    return front::wrong(INVALID_ARGUMENT,
+                        phrase("chat.unknown-club",
+                               "This league has no club \"{club}\". Choose another.",
+                               {{"club", excerpt(club_key_)}}),
+                        "chat");
   }
 
-  tl::expected<std::vector<std::string>, problem> sentences(const std::string& address,
-                                                            uint64_t position) override {
+  tl::expected<std::vector<std::string>, front::problem> sentences(const std::string& address,
+                                                                   uint64_t position) override {
     std::vector<std::string> out;
     if (!address.starts_with("fixture-manager/"))
       return out;
     const auto rules = services_.published.wait_for(address);
     const auto season = address.substr(address.rfind('/') + 1);
     const auto news
-      = !rules.is_assumed && wait_for_position(services_.base.access, address, position)
+      = !rules.is_assumed && front::wait_for_position(services_.base.access, address, position)
           ? read_news(rules, season, position)
           : std::nullopt;
     for (const auto& x : news.value_or(std::vector<phrase>{}))
@@ -67,7 +68,7 @@ public:
         phrase("chat.sentence", "{competition}: {news}",
                {{"competition", competition_name(rules.competition, season)}, {"news", x}})));
     if (!news || reads_.failure())
-      return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};
+      return tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())};
     return out;
   }
 
@@ -78,7 +79,7 @@ public:
   }
 
   std::string omission(size_t count) const override {
-    return words().text_of(nodes::omitted_matches(count));
+    return words().text_of(omitted_matches(count));
   }
 
 private:
@@ -110,20 +111,19 @@ private:
       return club_key_.empty()
              || std::ranges::count(teams, team_id(pyramid_, rules.competition, team)) > 0;
     };
-    const auto read = [&] {
-      return nodes::public_news(services_.histories.minutes, season, position, rules, wants);
-    };
+    const auto read
+      = [&] { return public_news(services_.histories.minutes, season, position, rules, wants); };
     const auto done = std::make_shared<std::promise<optional_news>>();
     auto result = done->get_future();
     services_.base.queries.post(minutes_pool.name,
-                                [&read, done](const std::optional<problem>& refused) {
+                                [&read, done](const std::optional<front::problem>& refused) {
                                   done->set_value(refused ? std::nullopt : read());
                                 });
     return result.get();
   }
 
   league_services& services_;
-  nodes::optional_reads reads_;
+  optional_reads reads_;
   const std::string pyramid_;
   const std::string language_;
   const std::string club_key_;
@@ -134,10 +134,11 @@ private:
 
 } // namespace
 
-std::shared_ptr<chat_writer> make_league_chat(league_services& services, const std::string& pyramid,
-                                              const std::string& language,
-                                              const std::string& club) {
+std::shared_ptr<front::chat_writer> make_league_chat(league_services& services,
+                                                     const std::string& pyramid,
+                                                     const std::string& language,
+                                                     const std::string& club) {
   return std::make_shared<league_chat>(services, pyramid, language, club);
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -7,10 +7,12 @@
 #include <memory>
 #include <string>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// `club` is the key of the club whose teams the sentences are about, or empty for all teams.
-std::shared_ptr<chat_writer> make_league_chat(league_services& services, const std::string& pyramid,
-                                              const std::string& language, const std::string& club);
+std::shared_ptr<front::chat_writer> make_league_chat(league_services& services,
+                                                     const std::string& pyramid,
+                                                     const std::string& language,
+                                                     const std::string& club);
 
-} // namespace touchline::front
+} // namespace touchline::server

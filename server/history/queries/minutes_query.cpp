@@ -2,43 +2,41 @@
 #include "messages/league/pyramid.hpp"
 #include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/common_phrases.hpp"
-#include "server/shared/reads/known_seasons.hpp"
 #include "server/history/minute_book.hpp"
 #include "server/history/queries/history_queries.hpp"
+#include "server/shared/reads/known_seasons.hpp"
 
 #include <algorithm>
 #include <charconv>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
 /// A place is written as POSITION-INDEX.
-bool read_minute_place(const std::string& text, nodes::minute_place& out) {
+bool read_minute_place(const std::string& text, minute_place& out) {
   const auto* end = text.data() + text.size();
   const auto [dash, failure] = std::from_chars(text.data(), end, out.position);
   return failure == std::errc{} && out.position > 0 && *dash == '-'
          && std::from_chars(dash + 1, end, out.index) == std::from_chars_result{end, {}};
 }
 
-tl::expected<nodes::minute_filter, refusal> minute_filter_of(const MinutesGet& asked,
-                                                             const league_query& query) {
-  nodes::minute_filter out{asked.match(),
-                           asked.team(),
-                           {asked.before()},
-                           asked.has_limit() ? asked.limit() : nodes::max_minutes};
+tl::expected<minute_filter, refusal> minute_filter_of(const MinutesGet& asked,
+                                                      const league_query& query) {
+  minute_filter out{
+    asked.match(), asked.team(), {asked.before()}, asked.has_limit() ? asked.limit() : max_minutes};
   if (asked.has_after() && !read_minute_place(asked.after(), out.before))
     return query.invalid("after",
                          "The parameter after must be the value of next from the previous page.");
-  if (out.limit == 0 || out.limit > nodes::max_minutes)
+  if (out.limit == 0 || out.limit > max_minutes)
     return query.invalid("limit", "The limit must be a number from 1 to "
-                                    + std::to_string(nodes::max_minutes) + '.');
+                                    + std::to_string(max_minutes) + '.');
   return check_positive_numbers(asked, query).map([&out] { return out; });
 }
 
 /// Filters an entry for a reader who is not one of the league's administrators.
 void filter_minute(const Grant& who, std::string_view pyramid, const publication& rules,
-                   nodes::minute& entry) {
+                   minute& entry) {
   const bool is_own = std::ranges::any_of(
     entry.teams, [&](const std::string& team) { return acts_for(who, pyramid, team); });
   entry.by.Clear();
@@ -57,21 +55,20 @@ query_result<MinutesGet> list_minutes(const MinutesGet& asked, const league_quer
   if (!wanted)
     return tl::unexpected{wanted.error()};
   const auto address = "fixture-manager/" + asked.league() + '/' + asked.season();
-  if (const auto written = wait_for_records(query.access, address); !written)
+  if (const auto written = front::wait_for_records(query.access, address); !written)
     return tl::unexpected{written.error()};
   auto& reader = query.services.histories.minutes;
-  const auto exists = nodes::has_season(reader.store(), address);
+  const auto exists = has_season(reader.store(), address);
   if (exists && !*exists)
     return refuse(NOT_FOUND,
                   phrase("route.season-not-found", "{division, division} has no {season} season.",
                          {{"division", asked.league()}, {"season", asked.season()}}));
-  auto page
-    = exists ? nodes::read_minutes(reader, address, *wanted) : tl::unexpected{exists.error()};
+  auto page = exists ? read_minutes(reader, address, *wanted) : tl::unexpected{exists.error()};
   const std::string pyramid{pyramid_of(asked.league())};
   const auto rules = query.services.published.wait_for_league(pyramid);
   const bool is_filtered = !sees_all(query.who, pyramid);
   if (!page || (is_filtered && !rules.knows_struck))
-    return refuse(UNAVAILABLE, records_unavailable());
+    return refuse(UNAVAILABLE, front::records_unavailable());
   Minutes out;
   out.set_league(asked.league());
   out.set_season(asked.season());
@@ -92,4 +89,4 @@ query_result<MinutesGet> list_minutes(const MinutesGet& asked, const league_quer
   return out;
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -46,11 +46,11 @@ void limit_undo(HistoryEntry& entry, const Grant& who) {
 
 } // namespace
 
-tl::expected<LeagueHistory, refusal> read_secretary_history(nodes::history_reader& reader,
+tl::expected<LeagueHistory, refusal> read_secretary_history(history_reader& reader,
                                                             const League& league,
                                                             const HistoryRequest& request,
                                                             const Grant& who) {
-  auto history = nodes::read_league_history(
+  auto history = read_league_history(
     reader, league, request, [&who](HistoryEntry::Kind kind, const std::string& competition) {
       return std::ranges::count(match_work_kinds, kind) > 0 && is_secretary_of(who, competition);
     });
@@ -63,4 +63,4 @@ tl::expected<LeagueHistory, refusal> read_secretary_history(nodes::history_reade
   return history;
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -4,12 +4,12 @@
 #include "messages/runtime/accounts.hpp"
 #include "server/history/league_history.hpp"
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// Lists the match work in the secretary's competitions, without IP addresses.
-tl::expected<LeagueHistory, refusal> read_secretary_history(nodes::history_reader& reader,
+tl::expected<LeagueHistory, refusal> read_secretary_history(history_reader& reader,
                                                             const League& league,
                                                             const HistoryRequest& request,
                                                             const Grant& who);
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -155,4 +155,4 @@ void adopt_cup_export(const std::map<std::string, std::string>& keys, const std:
     format.mutable_tournament()->clear_ground_id();
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// A cup as a file describes it.
 struct cup_description {
@@ -69,4 +69,4 @@ tl::expected<season_update, refusal> plan_cup_import(const league::season_file& 
 /// The first step. It announces every change to the matches, which later steps make round by round.
 season_update first_cup_step(cup_import_plan plan);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -13,7 +13,7 @@
 #include <set>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -457,4 +457,4 @@ tl::expected<season_update, refusal> plan_cup_import(const league::season_file& 
   return step;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

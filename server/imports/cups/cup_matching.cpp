@@ -8,7 +8,7 @@
 #include <set>
 #include <tuple>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 std::vector<const Fixture*> find_knock_outs(std::span<const knock_out_row> rows,
                                             std::span<const Fixture* const> stored,
@@ -66,4 +66,4 @@ Fixture match_to_draw(const knock_out_row& row) {
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 struct knock_out_row {
   league::season_match match;
@@ -29,4 +29,4 @@ bool has_result_of(const Fixture& match, const knock_out_row& row, const SeasonR
 /// Stands in for a row's match until the season has drawn it.
 Fixture match_to_draw(const knock_out_row& row);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -13,7 +13,7 @@
 #include <set>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -274,4 +274,4 @@ season_update first_cup_step(cup_import_plan plan) {
   return std::make_shared<cup_course>(std::move(plan))->first();
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -9,7 +9,7 @@
 #include <map>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -167,4 +167,4 @@ std::vector<std::string> missing_matches(std::span<const Fixture> fixtures,
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -6,7 +6,7 @@
 #include <set>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -128,4 +128,4 @@ void plan_list(update_draft& draft, const std::map<uint32_t, match_update*>& upd
   list_planner{draft}.plan(updates);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

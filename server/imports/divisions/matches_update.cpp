@@ -10,7 +10,7 @@
 #include <set>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -278,4 +278,4 @@ void plan_matches(update_draft& draft) {
   division_planner{draft}.plan();
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -11,7 +11,7 @@
 #include <algorithm>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -387,4 +387,4 @@ void plan_rules(update_draft& draft) {
   rules_planner{draft}.plan();
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

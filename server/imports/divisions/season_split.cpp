@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -123,4 +123,4 @@ std::vector<const Fixture*> drawn_in_vain(const league::season_file& file,
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The part of each team that plays after the split, by its key; empty when there is no split.
 std::map<std::string, size_t> split_parts(const league::season_file& file);
@@ -28,4 +28,4 @@ std::vector<Adjustment> halved_points(const league::season_file& file, const Fix
 std::vector<const Fixture*> drawn_in_vain(const league::season_file& file,
                                           std::span<const Fixture> fixtures);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

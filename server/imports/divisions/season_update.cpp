@@ -13,7 +13,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -229,4 +229,4 @@ season_update plan_update(const league::season_file& file, const import_target& 
   return std::move(out);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -8,7 +8,7 @@
 
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The league and season that a file's season is for, and the rules if it is new.
 tl::expected<import_target, phrase> target_of(const league::season_file& file,
@@ -20,4 +20,4 @@ season_update plan_update(const league::season_file& file, const import_target& 
                           const known_season& known, const import_choice& choice,
                           const std::string& file_name, uint32_t planned_count = UINT32_MAX);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 struct update_draft {
   /// Its teams get the keys that the league has for them.
@@ -93,4 +93,4 @@ void plan_matches(update_draft& draft);
 /// @param updates of stored matches, by number
 void plan_list(update_draft& draft, const std::map<uint32_t, match_update*>& updates);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -12,7 +12,7 @@
 
 #include <algorithm>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -223,4 +223,4 @@ std::string obstacle_text(const import_job& job) {
   return refused ? out.substr(0, out.size() - 1) : out + "Nothing has been changed.";
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The findings, grouped and counted, each with the options that would settle it.
 std::string findings_text(const import_job& job);
@@ -33,4 +33,4 @@ std::vector<asked_question> questions_of(const import_job& job, bool is_http);
 /// For a command: why the job was refused, or its questions, each with the option that answers it.
 std::string obstacle_text(const import_job& job);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Divisions as `format_tables` gives them, and then cups. In JSON, several are in "seasons".
-std::string format_played(const std::vector<played_season>& seasons, output_format format);
+std::string format_played(const std::vector<played_season>& seasons, nodes::output_format format);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

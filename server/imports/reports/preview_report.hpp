@@ -5,7 +5,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// `tables` and `matches` as they would be. For a cup, only the file's matches count.
 nlohmann::json outcome_json(const imported_season& season);
@@ -19,4 +19,4 @@ nlohmann::json grid_json(const import_job& job);
 /// The same rows as a file that can be edited and imported.
 std::string grid_csv(const import_job& job);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

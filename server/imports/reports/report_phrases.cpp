@@ -2,7 +2,7 @@
 
 #include "actors/league/season_phrases.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 phrase reported_outcome(const Fixture& match) {
   if (match.has_score())
@@ -43,4 +43,4 @@ phrase reported_no_time_zone() {
     "again.");
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

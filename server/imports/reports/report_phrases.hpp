@@ -5,7 +5,7 @@
 #include "messages/league/values.hpp"
 #include "touchline/phrase.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The score, "postponed", "void", "abandoned" or "no result".
 phrase reported_outcome(const Fixture& match);
@@ -22,4 +22,4 @@ league::import_error refused_command(const phrase& label, const phrase& why);
 /// Times with an offset could not be converted.
 phrase reported_no_time_zone();
 
-} // namespace touchline::nodes
+} // namespace touchline::server

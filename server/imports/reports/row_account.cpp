@@ -10,7 +10,7 @@
 #include <span>
 #include <tuple>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -151,4 +151,4 @@ phrase rows_phrase(const row_list& rows, size_t most) {
                                      {{"sheets", league::first_few(sheets, most)}});
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Rows in the order of the file.
 using row_list = std::vector<league::file_place>;
@@ -55,4 +55,4 @@ row_account account_for_rows(const planned_file& file);
 /// @param most sheets, and ranges of one sheet. Further ones are counted
 phrase rows_phrase(const row_list& rows, size_t most = SIZE_MAX);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

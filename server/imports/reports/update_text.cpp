@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -141,4 +141,4 @@ nlohmann::json update_json(const season_update& update) {
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -7,7 +7,7 @@
 
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The report of an import as lines. Long lists are cut, with how many more there are.
 std::string update_text(const season_update& update, bool is_preview,
@@ -25,4 +25,4 @@ nlohmann::json update_json(const season_update& update);
 /// The key of the season, or empty while the import is still asking for the dates that give it.
 std::string reported_season(const season_update& update);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

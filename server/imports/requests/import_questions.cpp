@@ -9,7 +9,7 @@
 
 #include <unistd.h>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -93,4 +93,4 @@ std::optional<import_choice> ask_first_question(const import_job& job) {
   return std::nullopt;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

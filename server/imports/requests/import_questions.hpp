@@ -5,7 +5,7 @@
 
 #include <optional>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Whether standard input and standard error are a terminal.
 bool can_ask_questions();
@@ -15,4 +15,4 @@ bool can_ask_questions();
 /// the question.
 std::optional<import_choice> ask_first_question(const import_job& job);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -9,9 +9,11 @@
 #include "server/imports/import_options.hpp"
 #include "server/imports/requests/season_import.hpp"
 
-namespace touchline::front {
+namespace touchline::server {
 
-namespace json_schema {
+namespace schemas {
+
+using namespace front::json_schema;
 
 namespace {
 
@@ -217,7 +219,7 @@ json import_schema() {
 
 } // namespace
 
-} // namespace json_schema
+} // namespace schemas
 
 namespace {
 
@@ -233,7 +235,7 @@ std::optional<refusal> check_may_generate(write_gate& writes, const Grant& who,
 }
 
 std::optional<refusal> check_import_quotas(write_gate& writes, const Grant& who,
-                                           const std::vector<nodes::imported_season>& seasons) {
+                                           const std::vector<imported_season>& seasons) {
   std::map<std::string, quota_demand> demands;
   for (const auto& season : seasons) {
     const auto& plan = season.plan;
@@ -258,15 +260,15 @@ std::optional<refusal> check_import_quotas(write_gate& writes, const Grant& who,
   return std::nullopt;
 }
 
-http_response serve_import(league_services& services, const exchange& x) {
+front::http_response serve_import(league_services& services, const front::exchange& x) {
   return run_import(
     services.base.access, x.request, x.sender(),
     std::bind_front(check_may_generate, std::ref(services.writes), std::cref(*x.holder)),
     std::bind_front(check_import_quotas, std::ref(services.writes), std::cref(*x.holder)));
 }
 
-std::vector<route_parameter> import_route_parameters() {
-  std::vector<route_parameter> out{
+std::vector<front::route_parameter> import_route_parameters() {
+  std::vector<front::route_parameter> out{
     {"file", "query", "The name of the file, such as 2022-23/en.1.json"},
     {"name", "query", "The name of the division and season. By default they come from the file."},
     {"rules", "query",
@@ -282,7 +284,7 @@ std::vector<route_parameter> import_route_parameters() {
     {"points_halved", "query", "Set to true if points are halved when the division splits"},
     {"undo", "query", "The ID of an import to undo, or `newest`. Requires `into` and `season`."},
     {"team", "query", "Maps a team name in the file to a team's key, such as Ash FC=ash"}};
-  for (const auto& x : nodes::import_options())
+  for (const auto& x : import_options())
     // NOLINTNEXTLINE(bugprone-suspicious-stringview-data-usage): the names are string literals.
     out.push_back({to_string(x.about).data(), "query", x.help});
   return out;
@@ -290,16 +292,16 @@ std::vector<route_parameter> import_route_parameters() {
 
 } // namespace
 
-void add_import_routes(route_list& routes, league_services& services) {
+void add_import_routes(front::route_list& routes, league_services& services) {
   routes.add(
     {"POST", "/v1/imports", "season.import", permission::signed_in,
-     on_queue(services.imports, std::bind_front(serve_import, std::ref(services))),
-     route_description{
+     front::on_queue(services.imports, std::bind_front(serve_import, std::ref(services))),
+     front::route_description{
        .summary = "Import or update a season from a football.json, CSV, XLSX or Football.TXT file",
        .parameters = import_route_parameters(),
-       .request = {"Season", json_schema::season_schema()},
+       .request = {"Season", schemas::season_schema()},
        .other_request_type = "text/csv",
-       .response = {"Import", json_schema::import_schema()}}});
+       .response = {"Import", schemas::import_schema()}}});
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

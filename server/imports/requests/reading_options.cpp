@@ -14,7 +14,7 @@
 #include <fstream>
 #include <iterator>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -115,8 +115,8 @@ bool parse_deductions(league_arguments& args) {
     auto end = text.data() + text.size();
     auto [stop, error] = std::from_chars(begin, end, points);
     if (equals == 0 || error != std::errc{} || stop != end || points < 1) {
-      fail("--deduct needs TEAM=POINTS, where POINTS is a whole number above 0, not \"" + text
-           + "\".");
+      nodes::fail("--deduct needs TEAM=POINTS, where POINTS is a whole number above 0, not \""
+                  + text + "\".");
       return false;
     }
     args.choice.rules.deductions.emplace_back(text.substr(0, equals), points);
@@ -138,19 +138,20 @@ bool parse_rules(league_arguments& args) {
   const auto bytes = std::filesystem::file_size(chosen, failed);
   std::ifstream in{chosen, std::ios::binary};
   if (failed || !in || bytes > max_rules_bytes) {
-    fail("Cannot read the rules file " + chosen
-         + ". --rules needs the name of a rule set, or a file of at most 1 MiB.");
+    nodes::fail("Cannot read the rules file " + chosen
+                + ". --rules needs the name of a rule set, or a file of at most 1 MiB.");
     return false;
   }
   const std::string text{std::istreambuf_iterator<char>{in}, {}};
   auto made = json_of_rules(text).and_then([](const std::string& rules) {
-    return make_message(*catalogue_data::find("season.update"),
-                        {"league=a", "season=a", "rules=" + rules});
+    return nodes::make_message(*catalogue_data::find("season.update"),
+                               {"league=a", "season=a", "rules=" + rules});
   });
   if (!made) {
-    fail(chosen
-         + " must contain rules as JSON, such as {\"rule_set\": \"standard\", \"relegated\": 1}. "
-         + made.error());
+    nodes::fail(
+      chosen
+      + " must contain rules as JSON, such as {\"rule_set\": \"standard\", \"relegated\": 1}. "
+      + made.error());
     return false;
   }
   args.choice.written_rules = dynamic_cast<const SeasonUpdate&>(**made).rules();
@@ -160,4 +161,4 @@ bool parse_rules(league_arguments& args) {
   return true;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

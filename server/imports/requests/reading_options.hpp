@@ -3,7 +3,7 @@
 
 #include "server/program/league_command_line.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// `--name`, `--rules` and the options that say how to read a file. They go into `args.choice`.
 void add_reading(CLI::App& command, league_arguments& args);
@@ -20,4 +20,4 @@ bool parse_rules(league_arguments& args);
 void add_deductions(CLI::App& command, league_arguments& args);
 bool parse_deductions(league_arguments& args);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

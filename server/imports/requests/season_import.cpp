@@ -13,14 +13,15 @@
 #include <map>
 #include <utility>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
 using nlohmann::json;
 
-std::optional<problem> read_import_parameter(const std::string& name, const std::string& value,
-                                             import_parameters& into) {
+std::optional<front::problem> read_import_parameter(const std::string& name,
+                                                    const std::string& value,
+                                                    import_parameters& into) {
   auto& choice = into.request.choice;
   const std::map<std::string, std::string*> texts{{"file", &into.request.file_name},
                                                   {"name", &choice.reading.name},
@@ -40,19 +41,19 @@ std::optional<problem> read_import_parameter(const std::string& name, const std:
       known.append(x.first).append(", ");
     for (const auto& x : flags)
       known.append(x.first).append(", ");
-    for (const auto& x : nodes::import_options())
+    for (const auto& x : import_options())
       known.append(to_string(x.about)).append(", ");
-    return wrong(INVALID_ARGUMENT,
-                 "Unknown parameter " + excerpt(name) + ". The parameters are " + known
-                   + "and team.",
-                 excerpt(name));
+    return front::wrong(INVALID_ARGUMENT,
+                        "Unknown parameter " + excerpt(name) + ". The parameters are " + known
+                          + "and team.",
+                        excerpt(name));
   }
   // Each side of SUBJECT=VALUE is a name, and one of them may be empty.
   for (const auto part : texts.contains(name) || value.empty()
                            ? std::vector{std::string_view{value}}
                            : league::pieces_of(value, "="))
     if (auto why = check_name("The parameter " + name, part))
-      return wrong(INVALID_ARGUMENT, *why, name);
+      return front::wrong(INVALID_ARGUMENT, *why, name);
   std::optional<std::string> must;
   if (name == "grid" && value != "json" && value != "csv")
     must = "must be json or csv";
@@ -65,17 +66,17 @@ std::optional<problem> read_import_parameter(const std::string& name, const std:
   else
     must = about ? add_option_value(*about, value, choice) : add_team_answer(value, choice);
   if (must)
-    return wrong(INVALID_ARGUMENT, "The parameter " + name + ' ' + *must + '.', name);
+    return front::wrong(INVALID_ARGUMENT, "The parameter " + name + ' ' + *must + '.', name);
   return std::nullopt;
 }
 
-std::string path_of(const nodes::season_update& update) {
-  return "/v1/leagues/" + percent_encoded(update.league) + "/seasons/"
-         + percent_encoded(update.season);
+std::string path_of(const season_update& update) {
+  return "/v1/leagues/" + front::percent_encoded(update.league) + "/seasons/"
+         + front::percent_encoded(update.season);
 }
 
-json json_of(const nodes::season_update& update, const league::season_file& season) {
-  auto told = nodes::update_json(update);
+json json_of(const season_update& update, const league::season_file& season) {
+  auto told = update_json(update);
   told["table"] = path_of(update) + "/table";
   told["teams"] = season.teams.size();
   told["fixtures"] = season.matches.size();
@@ -89,8 +90,8 @@ std::string import_body(const json& body) {
   return body.dump(-1, ' ', false, json::error_handler_t::replace);
 }
 
-http_response report_response(const json& body, const nodes::season_update& first) {
-  http_response out;
+front::http_response report_response(const json& body, const season_update& first) {
+  front::http_response out;
   out.body = import_body(body);
   out.set("Content-Type", "application/json");
   out.set("Link", '<' + path_of(first) + "/fixtures>; rel=\"related\"");
@@ -98,23 +99,23 @@ http_response report_response(const json& body, const nodes::season_update& firs
   return out;
 }
 
-http_response undo_response(nodes::season_importer& importer, const import_parameters& asked,
-                            bool has_body) {
-  nodes::season_update undone;
+front::http_response undo_response(season_importer& importer, const import_parameters& asked,
+                                   bool has_body) {
+  season_update undone;
   undone.league = asked.request.choice.league;
   undone.season = asked.request.choice.season;
   if (has_body || asked.is_preview || check_key("", undone.league) || check_key("", undone.season))
-    return response_of(wrong(
+    return front::response_of(front::wrong(
       INVALID_ARGUMENT,
       "To undo an import, give the keys of its division and season, and send no file or preview "
       "parameter. For example: ?undo=newest&into=sunday.1&season=2026-27.",
       "undo"));
   if (const auto why = asked.request.check_permission(undone.league, undone.season))
-    return response_of(problem_of(*why));
+    return front::response_of(front::problem_of(*why));
   auto report
     = importer.undo(undone.league, undone.season, asked.undo == "newest" ? "" : asked.undo);
   if (!report)
-    return response_of(problem_of(report.error()));
+    return front::response_of(front::problem_of(report.error()));
   undone.report = std::move(*report);
   auto body = json_of(undone, {});
   body.update({{"format", ""}, {"preview", false}, {"seasons", json::array()}});
@@ -122,23 +123,23 @@ http_response undo_response(nodes::season_importer& importer, const import_param
 }
 
 /// The job's refusal or first question, with the interpretation, so that the caller can change it.
-http_response obstacle_response(const nodes::import_job& job, bool with_grid) {
+front::http_response obstacle_response(const import_job& job, bool with_grid) {
   const auto& refused = job.refused();
-  auto what
-    = refused ? wrong(refused->why.code, refused->why.text, refused->field) : wrong(CONFLICT, {});
+  auto what = refused ? front::wrong(refused->why.code, refused->why.text, refused->field)
+                      : front::wrong(CONFLICT, {});
   if (!refused || refused->is_question) {
-    const auto first = nodes::questions_of(job, true).front();
+    const auto first = questions_of(job, true).front();
     what.detail
       = phrase("import.question-unanswered", "{question}{hint, api}",
                {{"question", refused ? what.detail : first.text},
                 {"hint", (first.hint.empty() ? "" : ' ' + first.hint)
                            + (refused ? "" : " Use preview=true to list all the questions.")}});
   }
-  auto out = response_of(what);
+  auto out = front::response_of(what);
   auto body = json::parse(out.body);
-  nodes::add_interpretation(job, body);
+  add_interpretation(job, body);
   if (with_grid)
-    body["grid"] = nodes::grid_json(job);
+    body["grid"] = grid_json(job);
   if (const auto& open = job.interpretation().questions(); !open.empty()) {
     const auto& first = open.front();
     body["question"]
@@ -152,14 +153,16 @@ http_response obstacle_response(const nodes::import_job& job, bool with_grid) {
 
 } // namespace
 
-tl::expected<import_parameters, problem> read_import_parameters(const http_request& request) {
+tl::expected<import_parameters, front::problem> read_import_parameters(
+  const front::http_request& request) {
   constexpr unsigned bad_request = 400;
   constexpr unsigned unsupported_media_type = 415;
-  const auto parameters = query_parameters(request.query);
+  const auto parameters = front::query_parameters(request.query);
   if (!parameters)
-    return tl::unexpected{problem{bad_request, INVALID_ARGUMENT,
-                                  "The URL's query string cannot be decoded, or has more than "
-                                    + std::to_string(max_query_parameters) + " parameters."}};
+    return tl::unexpected{
+      front::problem{bad_request, INVALID_ARGUMENT,
+                     "The URL's query string cannot be decoded, or has more than "
+                       + std::to_string(front::max_query_parameters) + " parameters."}};
   import_parameters out;
   for (const auto& [name, value] : *parameters)
     if (auto why = read_import_parameter(name, value, out))
@@ -167,40 +170,40 @@ tl::expected<import_parameters, problem> read_import_parameters(const http_reque
   out.is_preview = out.is_preview || !out.grid.empty();
   const auto type = request.header("content-type");
   if (out.undo.empty() && type.starts_with("multipart/"))
-    return tl::unexpected{problem{
+    return tl::unexpected{front::problem{
       unsupported_media_type, INVALID_ARGUMENT,
       "Send the file itself as the request body, not as a multipart form.", "Content-Type"}};
   if (out.undo.empty() && out.request.file_name.empty() && out.request.choice.reading.name.empty()
       && type.starts_with("text/csv"))
-    return tl::unexpected{
-      wrong(INVALID_ARGUMENT,
-            "A CSV file does not name its division and season. Give them in the name parameter, "
-            "such as ?name=English%20Premier%20League%202022/23.",
-            "name")};
+    return tl::unexpected{front::wrong(
+      INVALID_ARGUMENT,
+      "A CSV file does not name its division and season. Give them in the name parameter, "
+      "such as ?name=English%20Premier%20League%202022/23.",
+      "name")};
   return out;
 }
 
-http_response run_import(nodes::league_access& league, const http_request& request, origin by,
-                         nodes::import_permission check_permission,
-                         nodes::import_quota_check check_quotas) {
+front::http_response run_import(nodes::league_access& league, const front::http_request& request,
+                                origin by, import_permission check_permission,
+                                import_quota_check check_quotas) {
   auto asked = read_import_parameters(request);
   if (!asked)
-    return response_of(asked.error());
+    return front::response_of(asked.error());
   asked->request.check_permission = std::move(check_permission);
   asked->request.check_quotas = std::move(check_quotas);
   asked->request.own_league = tenant_of_account(by.account);
-  nodes::progress silent{nullptr};
-  nodes::season_importer importer{league, 0, silent};
+  progress silent{nullptr};
+  season_importer importer{league, 0, silent};
   importer.speak_for(std::move(by));
   if (!asked->undo.empty())
     return undo_response(importer, *asked, !request.body.empty());
   asked->request.bytes = request.body;
-  nodes::import_job job{std::move(asked->request)};
+  import_job job{std::move(asked->request)};
   job.review(league, importer);
   const auto with_grid = !asked->grid.empty() && !job.interpretation().grid().rows.empty();
   if (with_grid && asked->grid == "csv") {
-    http_response out;
-    out.body = nodes::grid_csv(job);
+    front::http_response out;
+    out.body = grid_csv(job);
     out.set("Content-Type", "text/csv; charset=utf-8");
     out.set("Cache-Control", "no-store");
     return out;
@@ -211,12 +214,12 @@ http_response run_import(nodes::league_access& league, const http_request& reque
   if (asked->is_preview)
     job.add_preview_clashes(league);
   else if (auto done = job.import(league, importer); !done)
-    return response_of(problem_of(done.error()));
+    return front::response_of(front::problem_of(done.error()));
   auto seasons = json::array();
   for (const auto& x : job.seasons()) {
     seasons.push_back(json_of(x.plan, x.file));
     if (asked->is_preview)
-      seasons.back()["outcome"] = nodes::outcome_json(x);
+      seasons.back()["outcome"] = outcome_json(x);
   }
   // A file with one season is the usual one.
   auto body = seasons.front();
@@ -224,10 +227,10 @@ http_response run_import(nodes::league_access& league, const http_request& reque
   body["preview"] = asked->is_preview;
   body["plan"] = plan;
   if (with_grid)
-    body["grid"] = nodes::grid_json(job);
+    body["grid"] = grid_json(job);
   body["seasons"] = seasons.size() > 1 ? seasons : json::array();
-  nodes::add_interpretation(job, body);
+  add_interpretation(job, body);
   return report_response(body, job.seasons().front().plan);
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

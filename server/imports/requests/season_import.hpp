@@ -7,10 +7,10 @@
 #include "nodes/front/http/problem.hpp"
 #include "server/imports/import_job.hpp"
 
-namespace touchline::front {
+namespace touchline::server {
 
 struct import_parameters {
-  nodes::import_request request;
+  import_request request;
   bool is_preview = false;
   /// `json` to add the grid to a preview or a refusal, `csv` for the grid alone, or empty.
   std::string grid;
@@ -19,12 +19,13 @@ struct import_parameters {
 };
 
 /// Reads everything of a request except its body.
-tl::expected<import_parameters, problem> read_import_parameters(const http_request& request);
+tl::expected<import_parameters, front::problem> read_import_parameters(
+  const front::http_request& request);
 
 /// Previews or imports the request's body, or undoes an import, and waits until the changes have
 /// reached every context. `by` is who imports it.
-http_response run_import(nodes::league_access& league, const http_request& request, origin by,
-                         nodes::import_permission check_permission,
-                         nodes::import_quota_check check_quotas);
+front::http_response run_import(nodes::league_access& league, const front::http_request& request,
+                                origin by, import_permission check_permission,
+                                import_quota_check check_quotas);
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -1,7 +1,7 @@
 // A person's export as HTML and as text.
-#include "server/shared/formats/html.hpp"
 #include "server/people/exports/export_words.hpp"
 #include "server/people/exports/person_export.hpp"
+#include "server/shared/formats/html.hpp"
 
 #include <map>
 #include <span>

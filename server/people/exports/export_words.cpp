@@ -12,7 +12,7 @@ std::string export_words::date(const std::string& text) const {
   if (!parsed)
     return text;
   return say(phrase("person.export-date", "{date} {year}",
-                    {{"date", nodes::spoken_date(text)},
+                    {{"date", server::spoken_date(text)},
                      {"year", std::to_string(static_cast<int>(parsed->year()))}}));
 }
 

@@ -1,8 +1,8 @@
 // Puts a person's export into words: labels, dates and names in place of keys and codes.
 #pragma once
 
-#include "server/shared/formats/email_language.hpp"
 #include "server/people/exports/export_labels.hpp"
+#include "server/shared/formats/email_language.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -9,12 +9,12 @@
 
 #include <algorithm>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
 /// The keys of the players that a command adds, changes or registers.
-std::vector<std::string> commanded_players(const exchange& x, const answer& reply) {
+std::vector<std::string> commanded_players(const front::exchange& x, const answer& reply) {
   std::vector<std::string> out;
   if (const auto* request = dynamic_cast<const PlayerRegister*>(x.message.get()))
     for (const auto& player : request->players())
@@ -34,8 +34,8 @@ bool may_make_duplicates(const message_info& info) {
 }
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
-void warn_of_duplicates(league_services& services, const shared_exchange& x, const answer& reply,
-                        const std::function<void()>& then) {
+void warn_of_duplicates(league_services& services, const front::shared_exchange& x,
+                        const answer& reply, const std::function<void()>& then) {
   const auto players = commanded_players(*x, reply);
   if (players.empty())
     return then();
@@ -75,4 +75,4 @@ void add_duplicate_queries(application& app) {
   });
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

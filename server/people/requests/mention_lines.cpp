@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <map>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 std::string person_line(const ListedPerson& who) {
   std::set<std::string> teams;
@@ -51,4 +51,4 @@ std::string namesake_lines(const people::people_directory& directory, const peop
   return out.empty() ? out : "Other people with the same name:\n" + out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

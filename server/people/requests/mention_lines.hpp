@@ -5,7 +5,7 @@
 
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// A mention's id and text, and below them its place, author and match.
 std::string mention_lines(const PersonMention& mention);
@@ -16,4 +16,4 @@ std::string namesake_lines(const people::people_directory& directory, const peop
 /// A person in one line, with enough to tell them from a namesake.
 std::string person_line(const ListedPerson& who);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -7,7 +7,7 @@
 #include "server/people/people_directory.hpp"
 #include "server/people/people_view.hpp"
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -31,9 +31,9 @@ storage::result<uint64_t> dead_letters_hash(const storage::store& from,
 
 } // namespace
 
-people_cache::people_cache(gateway& runtime) : runtime_{runtime} {
+people_cache::people_cache(front::gateway& runtime) : runtime_{runtime} {
   runtime.views.observe([changes = changes_](std::string_view name, std::string_view group) {
-    if (group.empty() || name == nodes::people_view.name)
+    if (group.empty() || name == people_view.name)
       changes->note(group);
   });
   // Erased people and deleted leagues must leave memory even if nobody asks about them again.
@@ -71,7 +71,7 @@ tl::expected<const people::people_directory*, refusal> people_cache::current(
   }
   auto& directory = *used.front().directory;
   directory.tenants = tenants;
-  const auto previous = std::exchange(used.front().began, change_times::clock::now());
+  const auto previous = std::exchange(used.front().began, front::change_times::clock::now());
   // Only a new reader is sure to see every change that has been noted.
   directory.views = runtime_.views.reader({.timeout_ms = people_view_timeout_ms});
   if (std::exchange(used.front().as_of, *latest) != *latest
@@ -93,7 +93,7 @@ tl::expected<people_cache::version, refusal> people_cache::version_of(
     return tl::unexpected{actors::to_refusal(letters.error())};
   for (const auto& tenant : tenants) {
     // A read waits until the observer knows of all acknowledged commands.
-    if (auto read = views->find(nodes::people_view, {tenant, "entity"}); !read)
+    if (auto read = views->find(people_view, {tenant, "entity"}); !read)
       return tl::unexpected{std::move(read.error())};
   }
   return runtime_.access.store()
@@ -104,4 +104,4 @@ tl::expected<people_cache::version, refusal> people_cache::version_of(
     .map_error(actors::to_refusal);
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -14,7 +14,7 @@ namespace touchline::people {
 struct people_directory;
 } // namespace touchline::people
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// Requests about people that may wait. One more is refused with OVERLOADED.
 inline constexpr std::size_t max_waiting_people_reads = 16;
@@ -29,7 +29,7 @@ inline constexpr int64_t people_view_timeout_ms = 120'000;
 
 class people_cache {
 public:
-  explicit people_cache(gateway& runtime);
+  explicit people_cache(front::gateway& runtime);
 
   /// For one thread, and valid until its next call. `tenants` are from `tenants_of_league`. Blocks.
   tl::expected<const people::people_directory*, refusal> current(
@@ -46,16 +46,16 @@ private:
     std::vector<std::string> tenants;
     std::optional<version> as_of;
     std::shared_ptr<people::people_directory> directory;
-    change_times::clock::time_point began = {};
+    front::change_times::clock::time_point began = {};
   };
 
   tl::expected<version, refusal> version_of(const std::vector<std::string>& tenants);
 
-  gateway& runtime_;
-  const std::shared_ptr<change_times> changes_ = std::make_shared<change_times>();
+  front::gateway& runtime_;
+  const std::shared_ptr<front::change_times> changes_ = std::make_shared<front::change_times>();
   std::atomic<uint64_t> misses_ = 0;
   /// The most recently used first.
   std::list<entry> entries_;
 };
 
-} // namespace touchline::front
+} // namespace touchline::server

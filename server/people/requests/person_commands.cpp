@@ -4,11 +4,11 @@
 #include "nodes/access/open_access.hpp"
 #include "nodes/configuration/whole_file.hpp"
 #include "nodes/reports/text_table.hpp"
-#include "server/people/requests/mention_lines.hpp"
-#include "server/shared/formats/email_language.hpp"
+#include "server/people/exports/person_export.hpp"
 #include "server/people/mentioned_people.hpp"
 #include "server/people/mentions.hpp"
-#include "server/people/exports/person_export.hpp"
+#include "server/people/requests/mention_lines.hpp"
+#include "server/shared/formats/email_language.hpp"
 #include "storage/private_files.hpp"
 #include "text/program_name.hpp"
 
@@ -19,7 +19,7 @@
 #include <iostream>
 #include <memory>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -44,22 +44,22 @@ std::string person_json_text(const nlohmann::json& value) {
 
 int print_person_text(const std::string& text) {
   std::cout << terminal_text(text);
-  return std::cout.flush() ? 0 : fail("Cannot write to standard output.");
+  return std::cout.flush() ? 0 : nodes::fail("Cannot write to standard output.");
 }
 
-int list_people(const common_options& options, const person_arguments& args) {
-  const auto store = open_records(options);
+int list_people(const nodes::common_options& options, const person_arguments& args) {
+  const auto store = nodes::open_records(options);
   if (!store)
-    return fail(store.error());
+    return nodes::fail(store.error());
   const auto directory = people::read_directory(**store, args.league);
   if (!directory)
-    return fail(directory.error().text);
+    return nodes::fail(directory.error().text);
   std::vector<people::person> found;
   std::optional<people::person> mentioned;
   for (const auto* who : people::search_everyone(*directory, args.name, mentioned))
     if (!args.only_duplicates || !who->duplicates.empty())
       found.push_back(*who);
-  if (options.format != output_format::json)
+  if (options.format != nodes::output_format::json)
     return print_person_text(found.empty() ? "Nobody was found.\n"
                                            : people_table(*directory, found));
   auto list = nlohmann::json::array();
@@ -73,23 +73,23 @@ int list_people(const common_options& options, const person_arguments& args) {
 using person_action = std::function<int(const storage::store&, const people::people_directory&,
                                         const people::person&)>;
 
-int with_chosen_person(const common_options& options, const person_arguments& args,
+int with_chosen_person(const nodes::common_options& options, const person_arguments& args,
                        const person_action& act) {
-  const auto store = open_records(options);
+  const auto store = nodes::open_records(options);
   if (!store)
-    return fail(store.error());
+    return nodes::fail(store.error());
   const auto directory = people::read_directory(**store, args.league);
   const auto who = directory.and_then([&](const auto& x) { return choose_person(x, args); });
-  return who ? act(**store, *directory, *who) : fail(who.error().text);
+  return who ? act(**store, *directory, *who) : nodes::fail(who.error().text);
 }
 
-int show_person(const common_options& options, const person_arguments& args) {
+int show_person(const nodes::common_options& options, const person_arguments& args) {
   return with_chosen_person(options, args, [&](auto& store, auto& directory, auto& who) {
     auto found = people::describe_person(store, directory, who, actors::system_clock().now_ms());
     if (!found)
-      return fail(found.error().text);
+      return nodes::fail(found.error().text);
     auto shown = people::details_json(*found);
-    if (options.format == output_format::json)
+    if (options.format == nodes::output_format::json)
       return print_person_text(person_json_text(shown));
     shown["summary"]["texts"].clear();
     auto out = people::export_text(shown) + '\n' + namesake_lines(directory, who);
@@ -122,16 +122,16 @@ void print_export_notes(const storage::store& store, const people::people_direct
     std::cerr << "Other people with the same name: " << count << ".\n";
 }
 
-int write_person_export(const common_options& options, const person_arguments& args) {
-  auto out = whole_file::create(args.file, args.overwrite, storage::private_file_mode);
+int write_person_export(const nodes::common_options& options, const person_arguments& args) {
+  auto out = nodes::whole_file::create(args.file, args.overwrite, storage::private_file_mode);
   if (!out)
-    return fail(out.error());
+    return nodes::fail(out.error());
   return with_chosen_person(options, args, [&](auto& store, auto& directory, auto& who) {
     const std::set included(args.included.begin(), args.included.end());
     const auto exported
       = people::export_person(store, directory, who, actors::system_clock().now_ms(), included);
     if (!exported)
-      return fail(exported.error().text);
+      return nodes::fail(exported.error().text);
     const auto is_html
       = args.file_format.empty() ? args.file.ends_with(".html") : args.file_format == "html";
     const auto written = out
@@ -139,7 +139,7 @@ int write_person_export(const common_options& options, const person_arguments& a
                                            : person_json_text(*exported))
                            .and_then([&] { return out->finish(); });
     if (!written)
-      return fail(written.error());
+      return nodes::fail(written.error());
     print_export_notes(store, directory, who, included);
     return 0;
   });
@@ -182,7 +182,7 @@ tl::expected<people::person, refusal> choose_person(const people::people_directo
   return std::move(found.front());
 }
 
-void add_person_commands(CLI::App& app, arguments& args, chosen_command& chosen) {
+void add_person_commands(CLI::App& app, nodes::arguments& args, nodes::chosen_command& chosen) {
   const auto own = std::make_shared<person_arguments>();
   auto* person = app.add_subcommand("person", "Find, export or erase a person's data");
   person->require_subcommand(1);
@@ -199,19 +199,21 @@ void add_person_commands(CLI::App& app, arguments& args, chosen_command& chosen)
         ->excludes(by_name);
     }
     const auto needs_person = command->get_option_no_throw("--id") != nullptr;
-    on_chosen(*command, args, chosen, [own, run, needs_person](const common_options& options) {
-      if (!needs_person || !own->name.empty() || !own->id.empty())
-        return run(options, *own);
-      fail("Choose a person with --name or --id.");
-      return 2;
-    });
+    nodes::on_chosen(*command, args, chosen,
+                     [own, run, needs_person](const nodes::common_options& options) {
+                       if (!needs_person || !own->name.empty() || !own->id.empty())
+                         return run(options, *own);
+                       nodes::fail("Choose a person with --name or --id.");
+                       return 2;
+                     });
     return command;
   };
   auto* list = add("list", "List a league's people, including those who have left", list_people);
   list->add_flag("--duplicates", own->only_duplicates,
                  "List only people who share their name and date of birth with somebody else");
-  add_report_output(*list, args);
-  add_report_output(*add("show", "Show what a league stores about a person", show_person), args);
+  nodes::add_report_output(*list, args);
+  nodes::add_report_output(*add("show", "Show what a league stores about a person", show_person),
+                           args);
   auto* copy = add("export", "Write everything that is stored about a person to a file",
                    write_person_export);
   copy->add_option("FILE", own->file, "File to write (default: standard output)");
@@ -243,4 +245,4 @@ void add_person_commands(CLI::App& app, arguments& args, chosen_command& chosen)
   erase->add_flag("--yes", own->is_confirmed, "Erase the person. This cannot be undone");
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

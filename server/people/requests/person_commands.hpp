@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 struct person_arguments {
   std::string league;
@@ -28,16 +28,16 @@ struct person_arguments {
   bool is_confirmed = false;
 };
 
-void add_person_commands(CLI::App& app, arguments& args, chosen_command& chosen);
+void add_person_commands(CLI::App& app, nodes::arguments& args, nodes::chosen_command& chosen);
 
 /// The one person whom the options mean. NOT_FOUND for nobody, and CONFLICT with a list for
 /// several.
 tl::expected<people::person, refusal> choose_person(const people::people_directory& directory,
                                                     const person_arguments& args);
 
-int erase_person_command(const common_options& options, const person_arguments& args);
+int erase_person_command(const nodes::common_options& options, const person_arguments& args);
 
 /// Users' text without the control characters that a terminal would obey, except line ends.
 std::string terminal_text(std::string text);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -9,10 +9,10 @@
 #include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/erasure/erasure_job.hpp"
-#include "server/people/requests/mention_lines.hpp"
-#include "server/people/requests/person_commands.hpp"
 #include "server/people/erasure_preview.hpp"
 #include "server/people/person_erasure.hpp"
+#include "server/people/requests/mention_lines.hpp"
+#include "server/people/requests/person_commands.hpp"
 #include "server/people/word_mask.hpp"
 #include "text/program_name.hpp"
 #include "text/words.hpp"
@@ -22,7 +22,7 @@
 #include <algorithm>
 #include <iostream>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -64,7 +64,7 @@ tl::expected<people::person, refusal> person_to_erase(const people::people_direc
 tl::expected<people::erasure_request, refusal> request_of(const person_arguments& args) {
   return people::choices_of(args.keep, args.remove_name, args.remove).map([&args](auto choices) {
     people::erasure_request request{.also = args.also, .choices = std::move(choices)};
-    request.by.from = command_line_origin;
+    request.by.from = nodes::command_line_origin;
     return request;
   });
 }
@@ -72,19 +72,19 @@ tl::expected<people::erasure_request, refusal> request_of(const person_arguments
 /// A preview must not start a node, because that changes the data directory. Only a running
 /// server's store has no rows of its own. Erasing finishes the upgrade of a store without an
 /// archive.
-tl::expected<bool, refusal> can_edit_stored_texts(const common_options& options,
+tl::expected<bool, refusal> can_edit_stored_texts(const nodes::common_options& options,
                                                   const storage::store& store) {
   const auto archive = store.meta(storage::archive_row);
   if (archive)
     return !*archive
            || has_runtime_0_4(cluster::directory_revisions(store).value_or(revision_pair{}));
-  return open_existing(options).and_then([](auto x) { return people::can_edit_texts(*x); });
+  return nodes::open_existing(options).and_then([](auto x) { return people::can_edit_texts(*x); });
 }
 
-int print_erasure_preview(const common_options& options, const person_arguments& args) {
-  const auto store = open_records(options);
+int print_erasure_preview(const nodes::common_options& options, const person_arguments& args) {
+  const auto store = nodes::open_records(options);
   if (!store)
-    return fail(store.error());
+    return nodes::fail(store.error());
   const auto can_edit = can_edit_stored_texts(options, **store);
   const auto directory
     = can_edit.and_then([&](bool) { return people::read_directory(**store, args.league); });
@@ -94,7 +94,7 @@ int print_erasure_preview(const common_options& options, const person_arguments&
     return people::preview_erasure(**store, *directory, *who, x, *can_edit);
   });
   if (!preview)
-    return fail(preview.error().text);
+    return nodes::fail(preview.error().text);
   std::cout << "Erasing " << fmt::format("{}", fmt::join(who->ids, ", "))
             << " would change the league " << directory->tenants.front() << " as follows.\n";
   print_erasure_list("Names that become \"" + preview->replacement() + '"', preview->names());
@@ -122,14 +122,15 @@ int print_erasure_preview(const common_options& options, const person_arguments&
     std::cout << "Erasing also finishes the upgrade of a standalone data directory, after which "
                  "older versions cannot use it.\n";
   std::cout << std::flush;
-  return fail("Nothing was changed. Add --yes to erase this person, which cannot be undone.");
+  return nodes::fail(
+    "Nothing was changed. Add --yes to erase this person, which cannot be undone.");
 }
 
 /// A cluster's upgrade is left to its operator, who knows whether all nodes have been replaced.
-tl::expected<void, refusal> finish_upgrade_for_erasure(league_access& access) {
+tl::expected<void, refusal> finish_upgrade_for_erasure(nodes::league_access& access) {
   cluster::Request question;
   question.set_map(true);
-  const auto reply = ask_node(access, question);
+  const auto reply = nodes::ask_node(access, question);
   if (!reply)
     return tl::unexpected{reply.error()};
   if (cluster::has_archive(cluster::finished_revision(reply->map()))
@@ -140,7 +141,7 @@ tl::expected<void, refusal> finish_upgrade_for_erasure(league_access& access) {
             << std::flush;
   cluster::Request finish;
   finish.set_finish_upgrade(true);
-  return ask_node(access, finish).map([](const auto&) {});
+  return nodes::ask_node(access, finish).map([](const auto&) {});
 }
 
 /// The terminal may be logged, so the name is left out of the texts.
@@ -167,7 +168,7 @@ void print_erased(const PersonErasurePreview& x, const people::ordered_erasure& 
   std::cout << std::flush;
 }
 
-tl::expected<void, refusal> order_chosen_erasure(league_access& access,
+tl::expected<void, refusal> order_chosen_erasure(nodes::league_access& access,
                                                  const people::people_directory& directory,
                                                  const people::person& who,
                                                  const person_arguments& args) {
@@ -197,9 +198,10 @@ bool is_only_in_kept_texts(const storage::store& store, const people::people_dir
 
 /// Returns false if the person had already been erased. An interrupted erasure is finished first,
 /// because what it has left of the person could be taken for somebody else.
-tl::expected<bool, refusal> order_unless_erased(league_access& access, const person_arguments& args,
+tl::expected<bool, refusal> order_unless_erased(nodes::league_access& access,
+                                                const person_arguments& args,
                                                 bool has_resumed = false) {
-  access.settle(erasure_settle_ms);
+  access.settle(nodes::erasure_settle_ms);
   const auto directory = people::read_directory(access.store(), args.league);
   const auto earlier = directory.and_then([&](const auto& x) {
     return people::erasures_of(access.store(), x.tenants, args.name, args.id);
@@ -209,7 +211,7 @@ tl::expected<bool, refusal> order_unless_erased(league_access& access, const per
   if (!has_resumed && std::ranges::any_of(*earlier, [](const Erasure& x) {
         return x.stage() == ERASURE_ORDERED;
       }))
-    return finish_erasures(access).and_then(
+    return nodes::finish_erasures(access).and_then(
       [&](const auto&) { return order_unless_erased(access, args, true); });
   const auto who = person_to_erase(*directory, args);
   if (who ? is_only_in_kept_texts(access.store(), *directory, *who, *earlier)
@@ -222,28 +224,28 @@ tl::expected<bool, refusal> order_unless_erased(league_access& access, const per
 
 } // namespace
 
-int erase_person_command(const common_options& options, const person_arguments& args) {
+int erase_person_command(const nodes::common_options& options, const person_arguments& args) {
   if (const auto wrong = people::check_further_words(args.also))
-    return fail(wrong->text);
+    return nodes::fail(wrong->text);
   if (!args.is_confirmed)
     return print_erasure_preview(options, args);
-  const auto access = open_existing(options);
+  const auto access = nodes::open_existing(options);
   if (!access)
-    return fail(access.error().text);
+    return nodes::fail(access.error().text);
   const auto is_new = order_unless_erased(**access, args);
   if (!is_new)
-    return fail(is_new.error().text);
-  const auto purged = finish_erasures(**access);
+    return nodes::fail(is_new.error().text);
+  const auto purged = nodes::finish_erasures(**access);
   if (!purged)
-    return fail("The erasure is not complete yet. " + purged.error().text.text()
-                + " Run the same command again to finish it.");
+    return nodes::fail("The erasure is not complete yet. " + purged.error().text.text()
+                       + " Run the same command again to finish it.");
   std::cout << (*is_new ? "The erasure is complete.\n" : "This person has already been erased.\n");
   print_erasure_list("Nodes that are down, and erase the person before they serve again",
                      purged->waiting_nodes);
   std::cout << "Erasure cannot reach:\n  older backups, until you run `" << program_name()
             << " backup purge`\n  exports and downloaded files\n  emails that have been sent\n"
                "  pages saved on devices, until the site is next opened there with a connection\n";
-  return std::cout.flush() ? 0 : fail("Cannot write to standard output.");
+  return std::cout.flush() ? 0 : nodes::fail("Cannot write to standard output.");
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

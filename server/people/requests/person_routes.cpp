@@ -4,8 +4,8 @@
 #include "nodes/front/api/message_body.hpp"
 #include "nodes/front/http/json_response.hpp"
 #include "server/people/erasure_preview.hpp"
-#include "server/people/mentioned_people.hpp"
 #include "server/people/exports/person_export.hpp"
+#include "server/people/mentioned_people.hpp"
 #include "server/shared/gateway/league_query.hpp"
 #include "server/shared/gateway/route_groups.hpp"
 
@@ -15,12 +15,12 @@
 #include <charconv>
 #include <sstream>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
 using people::people_directory;
-using people_response = tl::expected<http_response, refusal>;
+using people_response = tl::expected<front::http_response, refusal>;
 
 /// People on one page of the list.
 constexpr int people_per_page = 50;
@@ -31,7 +31,7 @@ constexpr int64_t people_settle_ms = 2'000;
 /// One request of an administrator of all the tenants.
 struct people_request {
   league_services& services;
-  const exchange& x;
+  const front::exchange& x;
   const storage::store& store;
   std::vector<std::string> tenants;
 
@@ -54,15 +54,15 @@ struct people_request {
 };
 
 /// Protobuf's parser takes null or a single text for a list, which is too lenient for an erasure.
-std::optional<problem> check_text_lists(const google::protobuf::Descriptor& type,
-                                        const std::string& body) {
+std::optional<front::problem> check_text_lists(const google::protobuf::Descriptor& type,
+                                               const std::string& body) {
   const auto fields = nlohmann::json::parse(body, nullptr, false);
   for (int i = 0; i < type.field_count(); ++i)
     if (const auto at = fields.find(type.field(i)->name());
         type.field(i)->is_repeated() && at != fields.end()
         && !(at->is_array()
              && std::all_of(at->begin(), at->end(), [](auto& x) { return x.is_string(); })))
-      return wrong(INVALID_ARGUMENT, "This field must be a list of texts.", at.key());
+      return front::wrong(INVALID_ARGUMENT, "This field must be a list of texts.", at.key());
   return std::nullopt;
 }
 
@@ -70,22 +70,23 @@ template <class Message, class Reply>
 using people_handler = tl::expected<Reply, refusal> (*)(const Message&, const people_request&);
 
 template <class Message, class Reply>
-tl::expected<Reply, problem> run_people_request(people_handler<Message, Reply> handle,
-                                                const Message& asked, league_services& services,
-                                                const exchange& x) {
+tl::expected<Reply, front::problem> run_people_request(people_handler<Message, Reply> handle,
+                                                       const Message& asked,
+                                                       league_services& services,
+                                                       const front::exchange& x) {
   if (auto why = check_text_lists(*Message::descriptor(), x.request.body))
     return tl::unexpected{std::move(*why)};
   if constexpr (requires { asked.also(); })
     if (auto why = people::check_further_words({asked.also().begin(), asked.also().end()}))
-      return tl::unexpected{wrong(why->code, why->text, "also")};
+      return tl::unexpected{front::wrong(why->code, why->text, "also")};
   const auto& store = nodes::background_store_of(services.base.access);
   auto tenants = people::tenants_of_league(store, asked.pyramid());
   if (!tenants)
-    return tl::unexpected{problem_of(tenants.error())};
+    return tl::unexpected{front::problem_of(tenants.error())};
   if (!std::ranges::all_of(*tenants, [&x](const auto& key) { return sees_all(*x.holder, key); }))
     return tl::unexpected{administrators_only()};
   return handle(asked, {services, x, store, std::move(*tenants)}).map_error([](const refusal& why) {
-    return problem_of(why);
+    return front::problem_of(why);
   });
 }
 
@@ -150,7 +151,7 @@ people_response download_person(const PersonDownload& asked, const people_reques
     const auto id = exported["person"].value("id", "");
     spdlog::info("account {} exported the person {} of {}", request.x.holder->account(), id,
                  request.tenants.front());
-    auto out = AsHtml ? http_response{} : json_response(exported);
+    auto out = AsHtml ? front::http_response{} : front::json_response(exported);
     if (AsHtml) {
       out.body = people::export_html(exported, asked.language());
       out.set("Content-Type", "text/html; charset=utf-8");
@@ -255,7 +256,7 @@ people_response start_person_erasure(const PersonErasureRequest& asked,
       started = std::move(progress);
   return started.map([](const PersonErasure& progress) {
     constexpr unsigned accepted_status = 202;
-    auto out = json_response(people::fields_json(progress));
+    auto out = front::json_response(people::fields_json(progress));
     out.status = accepted_status;
     return out;
   });
@@ -266,29 +267,30 @@ void add_people_query(application& app, people_handler<Message, Reply> handle,
                       const query_pool& pool = people_pool) {
   const auto run = [handle](const Message& asked, const league_query& query) {
     return run_people_request(handle, asked, query.services, query.current.request())
-      .map_error([&query](const problem& why) { return query.current.reject(why).value(); });
+      .map_error([&query](const front::problem& why) { return query.current.reject(why).value(); });
   };
   add_league_query<Message>(app, run, pool);
 }
 
 template <class Message>
-custom_route person_route(league_services& services, const std::string& rest, const char* operation,
-                          people_handler<Message, http_response> handle,
-                          route_description described) {
+front::custom_route person_route(league_services& services, const std::string& rest,
+                                 const char* operation,
+                                 people_handler<Message, front::http_response> handle,
+                                 front::route_description described) {
   const auto has_body = !described.request.name.empty();
   described.parameters.push_back({"pyramid", "path", "The league's key"});
   described.parameters.push_back({"person", "path", "Any of the person's IDs"});
-  const auto serve = [&services, handle, has_body](const shared_exchange& x) {
+  const auto serve = [&services, handle, has_body](const front::shared_exchange& x) {
     if (!sees_all(*x->holder, x->path.field("pyramid")))
       return x->refuse(administrators_only());
     Message asked;
-    if (auto read = read_fields(x->path, x->request, has_body, asked); !read)
+    if (auto read = front::read_fields(x->path, x->request, has_body, asked); !read)
       return x->refuse(read.error());
-    run_on(services.base.queries.queue_of(people_pool.name), x,
-           [&services, handle, asked](const exchange& running) {
-             auto out = run_people_request(handle, asked, services, running);
-             return out ? std::move(*out) : response_of(out.error());
-           });
+    front::run_on(services.base.queries.queue_of(people_pool.name), x,
+                  [&services, handle, asked](const front::exchange& running) {
+                    auto out = run_people_request(handle, asked, services, running);
+                    return out ? std::move(*out) : front::response_of(out.error());
+                  });
   };
   return {has_body ? "POST" : "GET",
           "/v1/pyramids/{pyramid}/people/{person}/" + rest,
@@ -308,9 +310,9 @@ void add_person_queries(application& app) {
   add_people_query(app, person_erasure_progress<PersonErasureGet>, league_pool);
 }
 
-void add_person_routes(route_list& routes, league_services& services) {
-  const route_parameter included{"include", "query",
-                                 "The IDs of mentions to add to the copy, separated by commas"};
+void add_person_routes(front::route_list& routes, league_services& services) {
+  const front::route_parameter included{
+    "include", "query", "The IDs of mentions to add to the copy, separated by commas"};
   routes.add(person_route(services, "export.json", "person.export", download_person<false>,
                           {.summary = "Download everything that is stored about a person",
                            .parameters = {included},
@@ -329,4 +331,4 @@ void add_person_routes(route_list& routes, league_services& services) {
                   .response = {"PersonErasure"}}));
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -14,32 +14,34 @@
 #include <string>
 #include <utility>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
-problem unknown_referee(const std::string& account) {
-  return wrong(INVALID_ARGUMENT,
-               phrase("sheet.referee-unknown",
-                      "The account {account, api} cannot be appointed, because it is a read-only "
-                      "link or belongs to another league. Choose one of this league's accounts.",
-                      {{"account", excerpt(account)}}),
-               "account");
+front::problem unknown_referee(const std::string& account) {
+  return front::wrong(
+    INVALID_ARGUMENT,
+    phrase("sheet.referee-unknown",
+           "The account {account, api} cannot be appointed, because it is a read-only "
+           "link or belongs to another league. Choose one of this league's accounts.",
+           {{"account", excerpt(account)}}),
+    "account");
 }
 
-problem referee_without_access(const std::string& name) {
-  return wrong(CONFLICT,
-               phrase("sheet.referee-without-access",
-                      "{name} cannot be appointed, because their account cannot be used to report "
-                      "matches. Choose another referee, or ask an administrator to check the "
-                      "account.",
-                      {{"name", name}}),
-               "account");
+front::problem referee_without_access(const std::string& name) {
+  return front::wrong(
+    CONFLICT,
+    phrase("sheet.referee-without-access",
+           "{name} cannot be appointed, because their account cannot be used to report "
+           "matches. Choose another referee, or ask an administrator to check the "
+           "account.",
+           {{"name", name}}),
+    "account");
 }
 
 /// The rights that the account's holder gets by signing in. Blocks.
-tl::expected<Grant, problem> rights_of_referee(league_services& services,
-                                               const AccountDetails& account) {
+tl::expected<Grant, front::problem> rights_of_referee(league_services& services,
+                                                      const AccountDetails& account) {
   Grant stored;
   stored.set_account(account.account());
   stored.set_role(account.role());
@@ -51,13 +53,14 @@ tl::expected<Grant, problem> rights_of_referee(league_services& services,
 }
 
 /// Blocks.
-std::optional<problem> check_referee(league_services& services, const RefereeAppoint& command) {
-  nodes::optional_reads reads{services.base.access};
+std::optional<front::problem> check_referee(league_services& services,
+                                            const RefereeAppoint& command) {
+  optional_reads reads{services.base.access};
   AccountGet question;
   question.set_account(command.account());
   const auto account = reads.read<AccountDetails>(question);
   if (const auto& failure = reads.failure())
-    return problem_of(*failure);
+    return front::problem_of(*failure);
   if (people::is_link_account(command.account()))
     return unknown_referee(command.account());
   // Released clients may appoint a referee before they invite them.
@@ -73,12 +76,13 @@ std::optional<problem> check_referee(league_services& services, const RefereeApp
       && !belongs_to(*rights, pyramid_of(command.league())))
     return unknown_referee(command.account());
   if (sees_no_players(*rights))
-    return wrong(CONFLICT,
-                 phrase("sheet.referee-is-treasurer",
-                        "{name} cannot be appointed, because a treasurer cannot see players' "
-                        "details. Choose another referee, or give them a separate account.",
-                        {{"name", account.name()}}),
-                 "account");
+    return front::wrong(
+      CONFLICT,
+      phrase("sheet.referee-is-treasurer",
+             "{name} cannot be appointed, because a treasurer cannot see players' "
+             "details. Choose another referee, or give them a separate account.",
+             {{"name", account.name()}}),
+      "account");
   MatchReport report;
   report.set_league(command.league());
   report.set_season(command.season());
@@ -91,14 +95,14 @@ std::optional<problem> check_referee(league_services& services, const RefereeApp
 
 } // namespace
 
-bool is_referee_appointment(const exchange& x) {
+bool is_referee_appointment(const front::exchange& x) {
   const auto* command = dynamic_cast<const RefereeAppoint*>(x.message.get());
   // The match desk explains what is wrong with a malformed user name.
   return command && !command->account().empty() && !check_account(command->account());
 }
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
-void admit_appointment(league_services& services, const shared_exchange& x,
+void admit_appointment(league_services& services, const front::shared_exchange& x,
                        std::function<void()> then) {
   const auto check = [&services, x, then = std::move(then)] {
     if (const auto why = check_referee(services, static_cast<const RefereeAppoint&>(*x->message)))
@@ -106,8 +110,8 @@ void admit_appointment(league_services& services, const shared_exchange& x,
     then();
   };
   if (!services.league_reads.post(check, x->request.share))
-    x->refuse(wrong(OVERLOADED, server_busy()));
+    x->refuse(front::wrong(OVERLOADED, front::server_busy()));
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
-} // namespace touchline::front
+} // namespace touchline::server

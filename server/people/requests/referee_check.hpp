@@ -5,13 +5,13 @@
 
 #include <functional>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// Whether a command appoints somebody as referee.
-bool is_referee_appointment(const exchange& x);
+bool is_referee_appointment(const front::exchange& x);
 
 /// For such a command: calls `then` if the account can act as referee, or refuses the exchange.
-void admit_appointment(league_services& services, const shared_exchange& x,
+void admit_appointment(league_services& services, const front::shared_exchange& x,
                        std::function<void()> then);
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -5,17 +5,17 @@
 #include "league/timetable/spoken_dates.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
-#include "server/shared/reads/known_seasons.hpp"
-#include "server/seasons/schedules/cup_dates.hpp"
 #include "server/seasons/league_season.hpp"
+#include "server/seasons/schedules/cup_dates.hpp"
 #include "server/seasons/schedules/planned_league.hpp"
 #include "server/shared/formats/schedule_phrases.hpp"
+#include "server/shared/reads/known_seasons.hpp"
 
 #include <algorithm>
 #include <map>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -290,7 +290,7 @@ void keep_remaining(const LeagueSeason& season, Calendar& calendar) {
 }
 
 /// The latest season before this one that any division has; empty for none.
-tl::expected<std::string, refusal> season_before(league_access& access,
+tl::expected<std::string, refusal> season_before(nodes::league_access& access,
                                                  const LeagueSeason& season) {
   std::string latest;
   for (const auto& division : season.league().divisions()) {
@@ -349,7 +349,8 @@ Calendar calendar_after(const LeagueSeason& before, const LeagueSeason& season, 
   return calendar;
 }
 
-tl::expected<Calendar, refusal> propose_calendar(league_access& access, const std::string& pyramid,
+tl::expected<Calendar, refusal> propose_calendar(nodes::league_access& access,
+                                                 const std::string& pyramid,
                                                  const std::string& season) {
   const auto wanted = read_league_season(access, pyramid, season);
   if (!wanted)
@@ -371,4 +372,4 @@ tl::expected<Calendar, refusal> propose_calendar(league_access& access, const st
                         from && to ? std::max(to->start_year - from->start_year, 1) : 1);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

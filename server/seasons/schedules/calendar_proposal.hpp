@@ -9,7 +9,7 @@
 
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The season's stored calendar, with what it lacks inferred from the fixtures: match days and
 /// kick-off times, teams' own home days, the first and last date, and long gaps as closed dates.
@@ -23,7 +23,8 @@ Calendar calendar_after(const LeagueSeason& before, const LeagueSeason& season, 
 
 /// The working calendar of a season, or one from the latest earlier season if that has no dates.
 /// Empty when there is nothing to go by. Blocks.
-tl::expected<Calendar, refusal> propose_calendar(league_access& access, const std::string& pyramid,
+tl::expected<Calendar, refusal> propose_calendar(nodes::league_access& access,
+                                                 const std::string& pyramid,
                                                  const std::string& season);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

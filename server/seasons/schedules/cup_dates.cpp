@@ -10,7 +10,7 @@
 #include <span>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -138,4 +138,4 @@ cup_match_window window_of(const FixtureList& cup, const Fixture& match) {
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

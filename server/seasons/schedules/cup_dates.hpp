@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The dates of a cup's rounds, including those of second legs and replays.
 std::set<std::string> round_dates_of(const FixtureList& cup);
@@ -35,4 +35,4 @@ struct cup_match_window {
 
 cup_match_window window_of(const FixtureList& cup, const Fixture& match);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -7,11 +7,11 @@
 
 #include <sys/resource.h>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
-Draft describe_draft(const nodes::drafted_list& made) {
+Draft describe_draft(const drafted_list& made) {
   const auto describe = [&made](size_t number, auto& rule) {
     const auto& x = made.wishes.wishes[number];
     rule.set_line(static_cast<uint32_t>(x.line));
@@ -51,7 +51,7 @@ query_result<Wishes> draft_fixture_list(const Wishes& asked, const league_query&
     return query.invalid(
       "wishes", phrase("route.no-scheduling-rules", "Enter at least one scheduling rule."));
   lower_search_priority();
-  auto about = nodes::read_wished_season(query.access, asked.league(), asked.season());
+  auto about = read_wished_season(query.access, asked.league(), asked.season());
   if (!about)
     return tl::unexpected{about.error()};
   if (!asked.teams().empty())
@@ -59,11 +59,10 @@ query_result<Wishes> draft_fixture_list(const Wishes& asked, const league_query&
   timetable::draft_options how;
   how.seed = asked.seed();
   how.steps = seconds * timetable::draft_steps_a_second;
-  const auto made
-    = nodes::draft_list(asked.wishes(), *about, nodes::today_in(about->time_zone), how);
+  const auto made = draft_list(asked.wishes(), *about, today_in(about->time_zone), how);
   if (!made)
     return query.invalid("wishes", made.error());
   return describe_draft(*made);
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -4,7 +4,7 @@
 #include "messages/league/matches/fixture_draft.hpp"
 #include "server/shared/gateway/league_query.hpp"
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// How long a search may take at most, about, in seconds.
 inline constexpr uint64_t max_draft_seconds = 10;
@@ -16,4 +16,4 @@ void lower_search_priority();
 /// list already keeps it as far as it can.
 query_result<Wishes> draft_fixture_list(const Wishes& asked, const league_query& query);
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -23,7 +23,7 @@
 
 #include <unistd.h>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -78,32 +78,32 @@ public:
 
 private:
   const bool shows_ = ::isatty(STDERR_FILENO) == 1;
-  const end_signals signals_;
+  const nodes::end_signals signals_;
 };
 
 /// Writes what others read, if it is wanted. Asked for before the search, so that nobody waits for
 /// a file that cannot be.
-tl::expected<std::optional<whole_file>, std::string> open_output(const generation& what) {
-  std::optional<whole_file> out;
+tl::expected<std::optional<nodes::whole_file>, std::string> open_output(const generation& what) {
+  std::optional<nodes::whole_file> out;
   if (what.output.empty())
     return out;
-  auto file = whole_file::create(what.output, what.force);
+  auto file = nodes::whole_file::create(what.output, what.force);
   if (!file)
     return tl::unexpected{file.error()};
   out.emplace(std::move(*file));
   return out;
 }
 
-int finish(std::optional<whole_file>& output, const std::string& content, const std::string& shown,
-           bool playable) {
+int finish(std::optional<nodes::whole_file>& output, const std::string& content,
+           const std::string& shown, bool playable) {
   if (output) {
     auto written = output->write(content);
     if (written)
       written = output->finish();
     if (!written)
-      return fail(written.error());
+      return nodes::fail(written.error());
   }
-  const auto printed = print_result(shown);
+  const auto printed = nodes::print_result(shown);
   return playable ? printed : 1;
 }
 
@@ -111,10 +111,10 @@ int solve_instance(const generation& what, const std::string& text) {
   constexpr uint64_t usual_seconds = 60;
   auto instance = timetable::read_robinx(text);
   if (!instance)
-    return fail(what.file + ": " + instance.error() + ".");
+    return nodes::fail(what.file + ": " + instance.error() + ".");
   auto output = open_output(what);
   if (!output)
-    return fail(output.error());
+    return nodes::fail(output.error());
   const auto& rules = instance->rules;
   timetable::search_result found;
   {
@@ -160,9 +160,10 @@ int meet_wishes(const generation& what, std::string text) {
   if (!what.keep.empty()) {
     auto kept = read_list(what.keep);
     if (!kept)
-      return fail(kept.error());
+      return nodes::fail(kept.error());
     if (kept->cup)
-      return fail(what.keep + " contains a cup. Give --keep the fixture list of a division.");
+      return nodes::fail(what.keep
+                         + " contains a cup. Give --keep the fixture list of a division.");
     text += '\n' + kept_lines(*kept);
     add_venues(*kept, grounds);
     old_list = kept_matches(*kept);
@@ -170,19 +171,20 @@ int meet_wishes(const generation& what, std::string text) {
   for (auto& file : what.beside) {
     auto other = read_list(file);
     if (!other)
-      return fail(other.error());
+      return nodes::fail(other.error());
     const auto before = grounds.bookings.size();
     add_bookings(*other, file, grounds);
     if (grounds.bookings.size() == before)
-      return fail(file + " has no match with both a date and a ground. Add a \"ground\" column.");
+      return nodes::fail(file
+                         + " has no match with both a date and a ground. Add a \"ground\" column.");
   }
   const auto today = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
   auto wishes = timetable::read_wishes(text, today, {}, grounds);
   if (!wishes)
-    return fail(what.file + ", " + wishes.error() + ".");
+    return nodes::fail(what.file + ", " + wishes.error() + ".");
   auto output = open_output(what);
   if (!output)
-    return fail(output.error());
+    return nodes::fail(output.error());
   tl::expected<timetable::season_draft, std::string> draft;
   {
     watched_search watched;
@@ -194,7 +196,7 @@ int meet_wishes(const generation& what, std::string text) {
     draft = timetable::draft_season(*wishes, how);
   }
   if (!draft)
-    return fail(draft.error());
+    return nodes::fail(draft.error());
   timetable::match_with_kept(old_list, *wishes, *draft);
   // An import of the printed list reads this line.
   const auto meetings
@@ -209,19 +211,19 @@ int meet_wishes(const generation& what, std::string text) {
 int generate(const generation& what) {
   auto text = read_text(what.file);
   if (!text)
-    return fail(text.error());
+    return nodes::fail(text.error());
   if (timetable::looks_like_robinx(*text))
     return solve_instance(what, *text);
   auto decoded = touchline::read_text(*text);
   if (!decoded)
-    return fail(what.file + ": " + decoded.error());
+    return nodes::fail(what.file + ": " + decoded.error());
   return timetable::looks_like_robinx(decoded->text) ? solve_instance(what, decoded->text)
                                                      : meet_wishes(what, std::move(decoded->text));
 }
 
 } // namespace
 
-void add_fixtures_command(CLI::App& app, chosen_command& chosen) {
+void add_fixtures_command(CLI::App& app, nodes::chosen_command& chosen) {
   constexpr uint64_t longest = 86'400;
   auto what = std::make_shared<generation>();
   auto* fixtures = app.add_subcommand("fixtures", "Generate fixture lists");
@@ -253,4 +255,4 @@ void add_fixtures_command(CLI::App& app, chosen_command& chosen) {
   command->callback([what, &chosen] { chosen = [what] { return generate(*what); }; });
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

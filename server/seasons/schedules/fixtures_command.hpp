@@ -4,11 +4,11 @@
 
 #include "nodes/command_line/command_line.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The largest file of wishes, instance or list that is read.
 inline constexpr std::size_t max_fixtures_file_bytes = std::size_t{8} << 20;
 
-void add_fixtures_command(CLI::App& app, chosen_command& chosen);
+void add_fixtures_command(CLI::App& app, nodes::chosen_command& chosen);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -9,12 +9,12 @@
 #include <algorithm>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
 template <class Reply, class Command>
-tl::expected<Reply, refusal> preview_in(league_access& access, const LeagueSeason& season,
+tl::expected<Reply, refusal> preview_in(nodes::league_access& access, const LeagueSeason& season,
                                         Command command) {
   // The caller's rights were checked for this league only.
   if (std::ranges::none_of(season.divisions(), [&command](const LeagueSeason::Entry& x) {
@@ -30,7 +30,7 @@ tl::expected<Reply, refusal> preview_in(league_access& access, const LeagueSeaso
   constexpr size_t id_bytes = 16;
   season_client client{access};
   Reply out;
-  client.post("preview/" + random_hex(id_bytes), std::move(command), [&](const answer& x) {
+  client.post("preview/" + nodes::random_hex(id_bytes), std::move(command), [&](const answer& x) {
     if (!x.ok())
       client.fail({x.code, x.text});
     else if (!out.ParseFromString(x.body))
@@ -56,7 +56,7 @@ std::optional<phrase> check_intended(const RearrangeRequest& asked) {
 
 } // namespace
 
-tl::expected<intended_changes, refusal> preview_intended(league_access& access,
+tl::expected<intended_changes, refusal> preview_intended(nodes::league_access& access,
                                                          const LeagueSeason& season,
                                                          const RearrangeRequest& asked) {
   if (auto wrong = check_intended(asked))
@@ -83,4 +83,4 @@ tl::expected<intended_changes, refusal> preview_intended(league_access& access,
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

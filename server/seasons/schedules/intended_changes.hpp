@@ -9,7 +9,7 @@
 
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 struct intended_changes {
   /// The matches that `changes` would change.
@@ -19,8 +19,8 @@ struct intended_changes {
 };
 
 /// Asks the competitions for previews, and passes on their refusals. Nothing is stored. Blocks.
-tl::expected<intended_changes, refusal> preview_intended(league_access& access,
+tl::expected<intended_changes, refusal> preview_intended(nodes::league_access& access,
                                                          const LeagueSeason& season,
                                                          const RearrangeRequest& asked);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -7,21 +7,21 @@
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
-#include "server/seasons/schedules/calendar_proposal.hpp"
 #include "server/seasons/clashes.hpp"
 #include "server/seasons/closures.hpp"
-#include "server/seasons/schedules/cup_dates.hpp"
 #include "server/seasons/league_season.hpp"
-#include "server/shared/reads/optional_reads.hpp"
+#include "server/seasons/schedules/calendar_proposal.hpp"
+#include "server/seasons/schedules/cup_dates.hpp"
 #include "server/seasons/schedules/planned_league.hpp"
 #include "server/shared/formats/schedule_phrases.hpp"
+#include "server/shared/reads/optional_reads.hpp"
 
 #include <algorithm>
 #include <map>
 #include <optional>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -131,7 +131,7 @@ void add_other_division(const LeagueSeason& season, const LeagueSeason::Entry& e
 
 } // namespace
 
-tl::expected<wished_season, refusal> read_wished_season(league_access& access,
+tl::expected<wished_season, refusal> read_wished_season(nodes::league_access& access,
                                                         const std::string& league,
                                                         const std::string& season) {
   auto whole = read_league_season(access, std::string{pyramid_of(league)}, season,
@@ -193,4 +193,4 @@ void add_bookings(const league::season_file& other, const std::string& division,
         {x.ground, *day, timetable::read_time(x.time), division, other.team_name(x.home)});
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -10,11 +10,11 @@
 
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Reads the division with its league's grounds, calendar and other divisions. Blocks. A league or
 /// a season that does not exist yet is not an error.
-tl::expected<wished_season, refusal> read_wished_season(league_access& access,
+tl::expected<wished_season, refusal> read_wished_season(nodes::league_access& access,
                                                         const std::string& league,
                                                         const std::string& season);
 
@@ -25,4 +25,4 @@ void add_venues(const league::season_file& kept, timetable::known_grounds& to);
 void add_bookings(const league::season_file& other, const std::string& division,
                   timetable::known_grounds& to);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -13,7 +13,7 @@
 #include <algorithm>
 #include <chrono>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -333,4 +333,4 @@ phrase planned_league::subject_of(scheduling::obstacle found) const {
   return phrase("schedule.calendar", "the calendar");
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

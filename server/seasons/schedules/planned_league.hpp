@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The date "YYYY-MM-DD"; nothing when the text is not one.
 std::optional<scheduling::date> plan_date(std::string_view text);
@@ -97,4 +97,4 @@ private:
   std::map<std::string, scheduling::index> referee_by_account_;
 };
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -12,15 +12,15 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
-#include "server/seasons/schedules/calendar_proposal.hpp"
 #include "server/seasons/clashes.hpp"
+#include "server/seasons/schedules/calendar_proposal.hpp"
 #include "server/seasons/schedules/planned_league.hpp"
 #include "server/shared/formats/schedule_phrases.hpp"
 
 #include <algorithm>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -400,4 +400,4 @@ tl::expected<ScheduleDraft, refusal> draft_schedule(LeagueSeason season,
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

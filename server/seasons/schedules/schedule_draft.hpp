@@ -6,7 +6,7 @@
 
 #include <tl/expected.hpp>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The most divisions of one draft.
 inline constexpr int max_drafted_divisions = 64;
@@ -15,4 +15,4 @@ inline constexpr int max_drafted_divisions = 64;
 /// divisions. Refuses when the calendar has too few dates. Takes up to a few seconds.
 tl::expected<ScheduleDraft, refusal> draft_schedule(LeagueSeason season, const DraftRequest& asked);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

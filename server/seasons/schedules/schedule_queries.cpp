@@ -1,20 +1,20 @@
 // Drafts, rearrangements and proposed calendars of whole leagues. They store nothing.
 #include "messages/league/matches/schedules.hpp"
 #include "messages/league/privacy/committee.hpp"
-#include "server/shared/gateway/league_query.hpp"
-#include "server/shared/gateway/route_groups.hpp"
-#include "server/seasons/schedules/fixture_draft.hpp"
-#include "server/seasons/schedules/calendar_proposal.hpp"
 #include "server/seasons/clash_warnings.hpp"
 #include "server/seasons/league_season.hpp"
+#include "server/seasons/schedules/calendar_proposal.hpp"
+#include "server/seasons/schedules/fixture_draft.hpp"
 #include "server/seasons/schedules/planned_league.hpp"
 #include "server/seasons/schedules/schedule_draft.hpp"
 #include "server/seasons/schedules/schedule_rearrangement.hpp"
+#include "server/shared/gateway/league_query.hpp"
+#include "server/shared/gateway/route_groups.hpp"
 
 #include <set>
 #include <string>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -22,19 +22,19 @@ namespace {
 tl::expected<LeagueSeason, refusal> read_season_to_plan(nodes::league_access& access,
                                                         const std::string& pyramid,
                                                         const std::string& season,
-                                                        const nodes::season_focus& focus) {
-  auto read = nodes::read_league_season(access, pyramid, season, focus);
+                                                        const season_focus& focus) {
+  auto read = read_league_season(access, pyramid, season, focus);
   if (!read || read->omitted_competitions() == 0 || !focus.is_empty())
     return read;
   return refuse(INVALID_ARGUMENT,
                 phrase("schedule.choose-divisions",
                        "This league has more than {most} divisions and cups, which is too many to "
                        "plan at once. Choose the divisions or matches to plan.",
-                       {{"most", nodes::max_read_competitions}}));
+                       {{"most", max_read_competitions}}));
 }
 
-nodes::season_focus focus_of(const DraftRequest& asked) {
-  nodes::season_focus focus;
+season_focus focus_of(const DraftRequest& asked) {
+  season_focus focus;
   for (const auto& x : asked.divisions()) {
     focus.competitions.push_back(x.league());
     for (const auto& team : x.teams())
@@ -43,8 +43,8 @@ nodes::season_focus focus_of(const DraftRequest& asked) {
   return focus;
 }
 
-nodes::season_focus focus_of(const RearrangeRequest& asked) {
-  nodes::season_focus focus;
+season_focus focus_of(const RearrangeRequest& asked) {
+  season_focus focus;
   auto& keys = focus.competitions;
   keys = {asked.league(), asked.draw().league()};
   for (const auto& x : asked.matches())
@@ -62,15 +62,15 @@ query_result<DraftRequest> serve_schedule_draft(const DraftRequest& asked,
     LeagueSeason empty;
     empty.mutable_league()->set_pyramid(asked.pyramid());
     empty.set_season(asked.season());
-    return nodes::draft_schedule(std::move(empty), asked);
+    return draft_schedule(std::move(empty), asked);
   }
   auto season = read_season_to_plan(query.access, asked.pyramid(), asked.season(), focus_of(asked));
   if (!season)
     return tl::unexpected{season.error()};
   const auto is_incomplete = season->incomplete_clashes();
-  auto draft = nodes::draft_schedule(std::move(*season), asked);
+  auto draft = draft_schedule(std::move(*season), asked);
   if (draft && is_incomplete)
-    *draft->add_warnings() = nodes::partly_checked_warning();
+    *draft->add_warnings() = partly_checked_warning();
   return draft;
 }
 
@@ -80,29 +80,29 @@ query_result<RearrangeRequest> serve_rearrangement(const RearrangeRequest& asked
   auto season = read_season_to_plan(query.access, asked.pyramid(), asked.season(), focus_of(asked));
   if (!season)
     return tl::unexpected{season.error()};
-  const auto intended = nodes::preview_intended(query.access, *season, asked);
+  const auto intended = preview_intended(query.access, *season, asked);
   if (!intended)
     return tl::unexpected{intended.error()};
-  const auto today = nodes::today_in(season->league().settings().time_zone());
+  const auto today = today_in(season->league().settings().time_zone());
   std::set<std::string> fixed;
   if (!sees_all(query.who, asked.pyramid()))
     for (const auto& x : season->divisions())
       if (!is_secretary_of(query.who, x.division().league()))
         fixed.insert(x.division().league());
-  return nodes::rearrange_schedule(std::move(*season), asked, today, *intended, fixed);
+  return rearrange_schedule(std::move(*season), asked, today, *intended, fixed);
 }
 
 } // namespace
 
 void add_schedule_queries(application& app) {
   // Its thread runs at a low priority, so no other query may use it.
-  constexpr query_pool planner{"planning", 1, max_waiting_jobs, std::chrono::minutes{5}};
+  constexpr query_pool planner{"planning", 1, front::max_waiting_jobs, std::chrono::minutes{5}};
   add_league_query<Wishes>(app, draft_fixture_list, planner);
   add_whole_league_query<DraftRequest>(app, serve_schedule_draft, planner);
   add_whole_league_query<RearrangeRequest>(app, serve_rearrangement, planner);
   add_whole_league_query<CalendarPropose>(app, [](auto& asked, const league_query& query) {
-    return nodes::propose_calendar(query.access, asked.pyramid(), asked.season());
+    return propose_calendar(query.access, asked.pyramid(), asked.season());
   });
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

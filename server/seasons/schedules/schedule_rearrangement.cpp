@@ -6,10 +6,10 @@
 #include "league/timetable/spoken_dates.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/runtime/text.hpp"
-#include "server/seasons/schedules/calendar_proposal.hpp"
 #include "server/seasons/clashes.hpp"
-#include "server/seasons/schedules/cup_dates.hpp"
 #include "server/seasons/league_season.hpp"
+#include "server/seasons/schedules/calendar_proposal.hpp"
+#include "server/seasons/schedules/cup_dates.hpp"
 #include "server/seasons/schedules/planned_league.hpp"
 #include "server/shared/formats/schedule_phrases.hpp"
 
@@ -17,7 +17,7 @@
 #include <map>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -289,4 +289,4 @@ tl::expected<Rearrangement, refusal> rearrange_schedule(LeagueSeason season,
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -11,7 +11,7 @@
 #include <set>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// `season` is the one that the request names, as read_league_season gives it. `today` is in the
 /// league's time zone; no match gets an earlier date. The change has no divisions when nothing
@@ -23,4 +23,4 @@ tl::expected<Rearrangement, refusal> rearrange_schedule(LeagueSeason season,
                                                         const intended_changes& intended = {},
                                                         const std::set<std::string>& fixed = {});
 
-} // namespace touchline::nodes
+} // namespace touchline::server

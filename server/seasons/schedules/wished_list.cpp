@@ -12,7 +12,7 @@
 #include <map>
 #include <numeric>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -214,4 +214,4 @@ tl::expected<drafted_list, std::string> draft_list(const std::string& text,
   return made;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

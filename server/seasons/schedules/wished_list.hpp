@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// A list as lines of wishes: results stay where they were played, and other matches stay where
 /// they are if they can.
@@ -57,4 +57,4 @@ tl::expected<drafted_list, std::string> draft_list(const std::string& text,
                                                    timetable::calendar_day today,
                                                    const timetable::draft_options& how);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -1,8 +1,8 @@
 #include "server/shared/email/direct_mailer.hpp"
 
-#include "server/shared/formats/email_language.hpp"
 #include "server/shared/email/header_text.hpp"
 #include "server/shared/email/smtp_connection.hpp"
+#include "server/shared/formats/email_language.hpp"
 #include "touchline/effect.hpp"
 
 namespace touchline::mail {

@@ -18,7 +18,7 @@ struct direct_mailer {
   tl::expected<void, refusal> send(letter email, const std::string& language_tag) const;
 
   const nodes::task_host& host;
-  const nodes::mail_settings& settings;
+  const server::mail_settings& settings;
   const mail_metrics& metrics;
   std::stop_token stop;
 };

@@ -6,7 +6,7 @@
 
 namespace touchline::mail {
 
-void set_sender(letter& email, const LeagueSettings& league, const nodes::mail_settings& server) {
+void set_sender(letter& email, const LeagueSettings& league, const server::mail_settings& server) {
   email.from_name = league.sender_name().empty() ? email.league : league.sender_name();
   email.from_address = server.from;
   // Checked again here, because an address is written into its header as it is.

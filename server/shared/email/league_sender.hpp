@@ -13,6 +13,6 @@ namespace touchline::mail {
 /// `mail.sender-domains`, and otherwise into Reply-To. Any league administrator can type any
 /// address, and an email from a domain that has not authorised this server fails its SPF and DMARC
 /// checks.
-void set_sender(letter& email, const LeagueSettings& league, const nodes::mail_settings& server);
+void set_sender(letter& email, const LeagueSettings& league, const server::mail_settings& server);
 
 } // namespace touchline::mail

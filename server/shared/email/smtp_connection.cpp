@@ -25,16 +25,17 @@ using mime = std::unique_ptr<curl_mime, void (*)(curl_mime*)>;
 using header_list = std::unique_ptr<curl_slist, void (*)(curl_slist*)>;
 
 /// Under which name this one greets the server: where people reach the front.
-std::string own_host(const nodes::mail_settings& settings) {
+std::string own_host(const server::mail_settings& settings) {
   auto rest = std::string_view{settings.address};
   rest.remove_prefix(rest.find("://") + 3);
   const std::string host{rest.substr(0, rest.find_first_of(":/"))};
   return nodes::is_host(host) && !nodes::is_ip_address(host) ? host : "localhost";
 }
 
-std::string url_of(const nodes::mail_settings& settings) {
-  return (settings.encryption == nodes::mail_encryption::tls ? "smtps://" : "smtp://")
-         + to_string(nodes::host_port{settings.server, settings.port}) + '/' + own_host(settings);
+std::string url_of(const server::mail_settings& settings) {
+  return (settings.encryption == server::mail_encryption::tls ? "smtps://" : "smtp://")
+         + nodes::to_string(nodes::host_port{settings.server, settings.port}) + '/'
+         + own_host(settings);
 }
 
 /// Addresses are for the people that they belong to, and not for logs.
@@ -65,7 +66,7 @@ void add_part(curl_mime* to, const std::string& text, const char* type) {
 /// What libcurl knows of the server, and what the server said last.
 class smtp_connection::conversation {
 public:
-  conversation(nodes::mail_settings settings, std::function<bool()> is_over)
+  conversation(server::mail_settings settings, std::function<bool()> is_over)
     : settings_{std::move(settings)},
       is_over_{std::move(is_over)},
       curl_{curl_easy_init(), curl_easy_cleanup} {
@@ -76,7 +77,7 @@ public:
     set(CURLOPT_SERVER_RESPONSE_TIMEOUT, static_cast<long>(settings_.timeout_ms / 1'000));
     // A name that does not resolve holds nobody up.
     set(CURLOPT_QUICK_EXIT, 1L);
-    if (settings_.encryption != nodes::mail_encryption::none)
+    if (settings_.encryption != server::mail_encryption::none)
       set(CURLOPT_USE_SSL, static_cast<long>(CURLUSESSL_ALL));
     if (!settings_.ca.empty())
       set(CURLOPT_CAINFO, settings_.ca.c_str());
@@ -84,7 +85,7 @@ public:
       set(CURLOPT_LOGIN_OPTIONS, usual_logins);
       set(CURLOPT_USERNAME, settings_.user.c_str());
       set(CURLOPT_PASSWORD,
-          nodes::read_mail_password(settings_.password_file).value_or("").c_str());
+          server::read_mail_password(settings_.password_file).value_or("").c_str());
     }
     set(CURLOPT_NOPROGRESS, 0L);
     set(CURLOPT_XFERINFODATA, this);
@@ -205,7 +206,7 @@ private:
     return 0;
   }
 
-  const nodes::mail_settings settings_;
+  const server::mail_settings settings_;
   const std::function<bool()> is_over_;
   std::time_t verification_time_ = 0;
   std::unique_ptr<CURL, void (*)(CURL*)> curl_;
@@ -216,7 +217,7 @@ private:
   smtp_reply reply_;
 };
 
-smtp_connection::smtp_connection(const nodes::mail_settings& settings,
+smtp_connection::smtp_connection(const server::mail_settings& settings,
                                  std::function<bool()> is_over)
   : with_{std::make_unique<conversation>(settings, std::move(is_over))} {}
 

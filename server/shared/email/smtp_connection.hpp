@@ -29,7 +29,7 @@ struct handover {
 class smtp_connection {
 public:
   /// `is_over` says when what is under way has to end. The password is read now.
-  smtp_connection(const nodes::mail_settings& settings, std::function<bool()> is_over);
+  smtp_connection(const server::mail_settings& settings, std::function<bool()> is_over);
   smtp_connection(const smtp_connection&) = delete;
   smtp_connection& operator=(const smtp_connection&) = delete;
   ~smtp_connection();

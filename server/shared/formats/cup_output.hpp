@@ -6,7 +6,7 @@
 
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// "Winner: France", with a line feed.
 std::string winner_line(const Cup& cup);
@@ -27,4 +27,4 @@ nlohmann::ordered_json cup_result_json(const Cup& cup);
 /// One line for each match, with the winner of its tie, below a line of headings.
 std::string cup_output_csv(const Cup& cup);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -1,6 +1,6 @@
 #include "server/shared/formats/entry_text.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -66,4 +66,4 @@ phrase money_entry_text(const MoneyEntry& entry, const Treasury& records,
     entry.has_cause() ? offence_text(entry.cause(), accounts) : phrase{entry.title()});
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

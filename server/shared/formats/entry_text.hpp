@@ -4,7 +4,7 @@
 #include "actors/league/treasury/club_accounts.hpp"
 #include "touchline/phrase.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The stored entry that `entry` reverses, or else the one with its number.
 const MoneyEntry& original_entry(const MoneyEntry& entry, const Treasury& records);
@@ -25,4 +25,4 @@ void set_translatable_text(Reply& reply, const phrase& text) {
   reply.set_phrase(text.json());
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

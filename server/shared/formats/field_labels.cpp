@@ -3,7 +3,7 @@
 #include <cctype>
 #include <map>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -200,4 +200,4 @@ phrase label_of_choice(const std::string& name) {
   return label_in(labels, name);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

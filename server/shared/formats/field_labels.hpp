@@ -5,7 +5,7 @@
 
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// "Ground" for "stadium". A field without a label is called by the words of its name.
 phrase label_of_field(const std::string& name);
@@ -13,4 +13,4 @@ phrase label_of_field(const std::string& name);
 /// The same for the value of an enum: "Club official" for "TEAM_OWNER".
 phrase label_of_choice(const std::string& name);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

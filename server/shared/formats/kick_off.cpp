@@ -10,7 +10,7 @@
 #include <stdexcept>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -73,4 +73,4 @@ std::optional<phrase> check_time_zones(const google::protobuf::Message& message)
   return std::nullopt;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -14,7 +14,7 @@ namespace date {
 class time_zone;
 } // namespace date
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Null if the name is empty, or this machine does not know the zone.
 const date::time_zone* find_zone(std::string_view name);
@@ -28,4 +28,4 @@ std::optional<int64_t> kick_off_ms(const Fixture& match, std::string_view time_z
 /// does not know one of them.
 std::optional<phrase> check_time_zones(const google::protobuf::Message& message);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -3,7 +3,7 @@
 
 #include "touchline/phrase.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Gives a Clash or a ScheduleProblem its English text and the phrase for other languages.
 template <class Message>
@@ -28,4 +28,4 @@ inline phrase cup_has_no_draft(const std::string& name) {
                 {{"cup", name}});
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

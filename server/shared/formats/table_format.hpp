@@ -10,12 +10,12 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// One table or several, ending with a line feed. `text` is a table as a newspaper prints it,
 /// `json` the object that the README describes ("seasons" around several), `csv` has a line of
 /// headings, and a season column when several.
-std::string format_tables(const std::vector<LeagueTable>& tables, output_format format);
+std::string format_tables(const std::vector<LeagueTable>& tables, nodes::output_format format);
 
 /// The headings, rows and notes of a table as text, without its title.
 std::string rows_text(const LeagueTable& table);
@@ -35,4 +35,4 @@ std::string table_notes(const LeagueTable& table);
 std::string csv_headings();
 std::string csv_row(const Standing& row);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -6,29 +6,29 @@
 #include "nodes/front/dispatch/gateway.hpp"
 #include "server/shared/settings/league_settings.hpp"
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
-tl::expected<LeagueHosting, problem> look_up_terms(lookup_source& from,
-                                                   const std::string& address) {
+tl::expected<LeagueHosting, front::problem> look_up_terms(front::lookup_source& from,
+                                                          const std::string& address) {
   const auto ask = [&from](auto question) {
     from.depend_on_tenant(question.pyramid());
     return from.ask(std::move(question)).reply;
   };
   return actors::read_hosting_terms(pyramid_of_address(address), ask)
-    .map_error([](const refusal& why) { return problem_of(why); });
+    .map_error([](const refusal& why) { return front::problem_of(why); });
 }
 
-constexpr lookup<LeagueHosting> terms_lookup{"hosting", look_up_terms};
+constexpr front::lookup<LeagueHosting> terms_lookup{"hosting", look_up_terms};
 
-const nodes::hosting_settings& hosting_settings_of(const gateway& runtime) {
-  return nodes::league_settings_in(runtime.config.application).hosting;
+const hosting_settings& hosting_settings_of(const front::gateway& runtime) {
+  return league_settings_in(runtime.config.application).hosting;
 }
 
 } // namespace
 
-hosting_records::hosting_records(gateway& runtime, lookup_cache& cache)
+hosting_records::hosting_records(front::gateway& runtime, front::lookup_cache& cache)
   : runtime_{runtime},
     cache_{cache},
     configured_{hosting_settings_of(runtime).quotas},
@@ -77,7 +77,7 @@ hosting_records::result hosting_records::unless_unused(const result& found) cons
 }
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
-void hosting_records::find(const std::string& pyramid, consistency level,
+void hosting_records::find(const std::string& pyramid, front::consistency level,
                            std::function<void(const result&)> done) {
   if (pyramid.empty() || is_unused())
     return done(none_);
@@ -86,11 +86,12 @@ void hosting_records::find(const std::string& pyramid, consistency level,
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
-hosting_records::result hosting_records::wait_for(const std::string& pyramid, consistency level,
+hosting_records::result hosting_records::wait_for(const std::string& pyramid,
+                                                  front::consistency level,
                                                   std::optional<int64_t> timeout_ms) {
   if (pyramid.empty() || is_unused())
     return none_;
   return unless_unused(cache_.wait_for(terms_lookup, "pyramid/" + pyramid, level, timeout_ms));
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

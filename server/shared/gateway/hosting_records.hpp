@@ -8,17 +8,17 @@
 
 #include <atomic>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// Thread safe.
 class hosting_records {
 public:
   /// See `actors::read_hosting_terms`.
-  using result = lookup<LeagueHosting>::result;
+  using result = front::lookup<LeagueHosting>::result;
 
   /// Construct it before the gateway's views start. The arguments must outlive it, and the
   /// gateway must close before it is destroyed.
-  hosting_records(gateway& runtime, lookup_cache& cache);
+  hosting_records(front::gateway& runtime, front::lookup_cache& cache);
 
   /// True if no league can have a quota or a suspension.
   bool is_unused();
@@ -28,10 +28,11 @@ public:
   bool is_in_use() const noexcept { return is_in_use_; }
 
   /// Calls `done` at once or later, on any thread.
-  void find(const std::string& pyramid, consistency level, std::function<void(const result&)> done);
+  void find(const std::string& pyramid, front::consistency level,
+            std::function<void(const result&)> done);
 
   /// Blocks.
-  result wait_for(const std::string& pyramid, consistency level = consistency::leader,
+  result wait_for(const std::string& pyramid, front::consistency level = front::consistency::leader,
                   std::optional<int64_t> timeout_ms = {});
 
   /// Applies a change to a record without waiting for the logs.
@@ -44,8 +45,8 @@ private:
   void search_for_records();
   result unless_unused(const result& found) const;
 
-  gateway& runtime_;
-  lookup_cache& cache_;
+  front::gateway& runtime_;
+  front::lookup_cache& cache_;
   const LeagueQuotas configured_;
   const std::shared_ptr<const LeagueHosting> none_ = std::make_shared<const LeagueHosting>();
   /// The settings have the section `hosting`, or a record has been seen.
@@ -53,7 +54,7 @@ private:
   std::atomic<bool> has_searched_ = false;
   std::atomic<bool> has_search_failed_ = false;
   std::atomic<bool> is_search_queued_ = false;
-  job_queue& searches_;
+  front::job_queue& searches_;
 };
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -25,20 +25,20 @@ struct organisation {
 };
 
 /// Empty if they cannot be read.
-nodes::RulesRow rules_for_rights(lookup_source& from, const std::string& key, organisation& out) {
+RulesRow rules_for_rights(front::lookup_source& from, const std::string& key, organisation& out) {
   auto found = from.read_views({"pyramid/" + key, "team-manager/" + key},
-                               [&key](view_reader& x) { return nodes::read_league_rules(x, key); });
+                               [&key](view_reader& x) { return read_league_rules(x, key); });
   if (!found) {
     from.mark_provisional();
     out.has_unknown_rules = true;
   }
-  return std::move(found).value_or(nodes::RulesRow{});
+  return std::move(found).value_or(RulesRow{});
 }
 
 /// Two leagues are joined only if both say so: one names the other in `joined_to`, and is listed
 /// among its divisions.
-tl::expected<organisation, problem> read_organisation(lookup_source& from,
-                                                      const std::string& address) {
+tl::expected<organisation, front::problem> read_organisation(front::lookup_source& from,
+                                                             const std::string& address) {
   const auto own = pyramid_of_address(address);
   organisation out;
   auto head = rules_for_rights(from, own, out);
@@ -48,7 +48,7 @@ tl::expected<organisation, problem> read_organisation(lookup_source& from,
   const auto members = actors::member_pyramids(league);
   if (league.pyramid() != own && std::ranges::count(members, own) == 0)
     return out;
-  const auto add = [&](const std::string& key, const nodes::RulesRow& rules) {
+  const auto add = [&](const std::string& key, const RulesRow& rules) {
     if (key != own)
       out.joined.push_back(key);
     // Unless pyramid.update has described the league, officials keep their rights, as in release
@@ -74,23 +74,23 @@ tl::expected<organisation, problem> read_organisation(lookup_source& from,
   return out;
 }
 
-constexpr lookup<organisation> organisation_lookup{"organisation", read_organisation};
+constexpr front::lookup<organisation> organisation_lookup{"organisation", read_organisation};
 
-tl::expected<Grant, problem> grant_in(const organisation& x, Grant grant) {
+tl::expected<Grant, front::problem> grant_in(const organisation& x, Grant grant) {
   // Their teams may have left the league.
   if (grant.role() == TEAM_OWNER && x.has_unknown_rules)
-    return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};
+    return tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())};
   const auto teams = present_teams(grant, x.joined, x.carried);
   const auto has_left
     = [&x](const team_place& y) { return x.left.contains(y.pyramid + '/' + y.team); };
   const bool has_no_team
     = grant.role() == TEAM_OWNER && !teams.empty() && std::ranges::all_of(teams, has_left);
   if (has_no_team && grant.duties().empty())
-    return tl::unexpected{
-      wrong(FORBIDDEN, phrase("route.teams-have-left",
-                              "The account {account, api} no longer has access, because its teams "
-                              "have left the league. Contact a league administrator.",
-                              {{"account", grant.account()}}))};
+    return tl::unexpected{front::wrong(
+      FORBIDDEN, phrase("route.teams-have-left",
+                        "The account {account, api} no longer has access, because its teams "
+                        "have left the league. Contact a league administrator.",
+                        {{"account", grant.account()}}))};
   // A committee role does not depend on the holder's club.
   if (has_no_team) {
     grant.set_role(VIEWER);
@@ -107,22 +107,24 @@ tl::expected<Grant, problem> grant_in(const organisation& x, Grant grant) {
 
 } // namespace
 
-void extend_grant(lookup_cache& cache, Grant stored, grant_callback done) {
+void extend_grant(front::lookup_cache& cache, Grant stored, front::grant_callback done) {
   const std::string own{tenant_of_account(stored.account())};
   if (own.empty())
     return done(std::move(stored));
-  cache.find(organisation_lookup, "pyramid/" + own, consistency::leader,
+  cache.find(organisation_lookup, "pyramid/" + own, front::consistency::leader,
              [grant = std::move(stored), done = std::move(done)](const auto& found) {
                done(found.and_then([&grant](const auto& x) { return grant_in(*x, grant); }));
              });
 }
 
-tl::expected<Grant, problem> wait_for_extended_grant(lookup_cache& cache, Grant stored) {
+tl::expected<Grant, front::problem> wait_for_extended_grant(front::lookup_cache& cache,
+                                                            Grant stored) {
   const std::string own{tenant_of_account(stored.account())};
-  const auto found = cache.wait_for(organisation_lookup, "pyramid/" + own, consistency::leader);
+  const auto found
+    = cache.wait_for(organisation_lookup, "pyramid/" + own, front::consistency::leader);
   if (!found)
     return tl::unexpected{found.error()};
   return grant_in(**found, std::move(stored));
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

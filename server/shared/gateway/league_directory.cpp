@@ -13,12 +13,12 @@
 #include <algorithm>
 #include <map>
 
-namespace touchline::front {
+namespace touchline::server {
 
 struct directory_cache {
   struct entry {
     directory_reader::shared_league league;
-    change_times::clock::time_point began;
+    front::change_times::clock::time_point began;
   };
 
   /// An empty key stands for all leagues.
@@ -45,9 +45,9 @@ struct directory_cache {
   std::mutex mutex;
   /// One for each league, whether or not it has been read.
   std::map<std::string, entry, std::less<>> entries;
-  change_times changes;
+  front::change_times changes;
   /// When the last listing of the keys began.
-  change_times::clock::time_point listed;
+  front::change_times::clock::time_point listed;
   /// Set only in a cache of the replicas.
   std::shared_ptr<view_reader> views;
   int64_t expires_ms = 0;
@@ -62,13 +62,13 @@ constexpr int64_t directory_leader_timeout_ms = 1'000;
 
 } // namespace
 
-league_directory::league_directory(gateway& runtime)
+league_directory::league_directory(front::gateway& runtime)
   : runtime_{runtime},
     current_{std::make_shared<directory_cache>()},
-    replicas_{runtime.replicas ? access_through_replicas(runtime.access, *runtime.replicas)
+    replicas_{runtime.replicas ? front::access_through_replicas(runtime.access, *runtime.replicas)
                                : nullptr} {
   runtime.views.observe([cache = current_](std::string_view name, std::string_view group) {
-    if (name == nodes::league_view.name)
+    if (name == league_view.name)
       cache->note_change(group);
   });
 }
@@ -91,7 +91,7 @@ std::size_t league_directory::size() const {
   return current_->entries.size();
 }
 
-void league_directory::find_public_league(consistency level, const std::string& first,
+void league_directory::find_public_league(front::consistency level, const std::string& first,
                                           const std::function<void(bool)>& done) {
   const auto search = [this, level, first, done](const auto& refused) {
     if (refused)
@@ -112,7 +112,8 @@ void league_directory::find_public_league(consistency level, const std::string& 
   runtime_.queries.post(query_pool{}.name, search, runtime_.tenants.visitors_of(first));
 }
 
-directory_reader::directory_reader(league_directory& from, consistency level, const Grant& who)
+directory_reader::directory_reader(league_directory& from, front::consistency level,
+                                   const Grant& who)
   : cache_{from.current_},
     access_{&from.runtime_.access},
     is_in_every_league_{is_insider(who, key_of_no_league)} {
@@ -124,34 +125,35 @@ directory_reader::directory_reader(league_directory& from, consistency level, co
   }
   for (const auto rights = rights_of(who); const auto& x : rights.leagues())
     own_leagues_.insert(x.pyramid());
-  const bool may_be_stale = level == consistency::replica && runtime.replicas;
+  const bool may_be_stale = level == front::consistency::replica && runtime.replicas;
   const bool is_led
     = may_be_stale ? runtime.replicas->are_all_led() : !runtime.access.partition_without_leader();
   // Any read makes the keeper tell the cache about all commands so far.
-  const bool is_current
-    = is_led
-      && runtime.views
-           .reader({.timeout_ms = may_be_stale ? directory_leader_timeout_ms : view_timeout_ms})
-           ->find(nodes::league_view, key_of_no_league)
-           .has_value();
+  const bool is_current = is_led
+                          && runtime.views
+                               .reader({.timeout_ms = may_be_stale ? directory_leader_timeout_ms
+                                                                   : front::view_timeout_ms})
+                               ->find(league_view, key_of_no_league)
+                               .has_value();
   if (!is_current && !may_be_stale) {
-    failure_ = refusal{UNAVAILABLE, records_unavailable()};
+    failure_ = refusal{UNAVAILABLE, front::records_unavailable()};
   } else if (auto stale = from.replica_cache(!is_current)) {
     cache_ = std::move(stale);
     access_ = from.replicas_.get();
   }
-  began_ = change_times::clock::now();
+  began_ = front::change_times::clock::now();
   // The logs have just been read, so this reader need not ask the leaders again.
-  views_ = cache_->views ? cache_->views : runtime.views.reader({.max_age_ms = view_timeout_ms});
+  views_
+    = cache_->views ? cache_->views : runtime.views.reader({.max_age_ms = front::view_timeout_ms});
 }
 
 /// The keys come from the store, so that a page does not wait until the whole view is built.
 void directory_reader::list_keys() {
-  const bool is_written = access_->wait_until_readable(view_timeout_ms);
+  const bool is_written = access_->wait_until_readable(front::view_timeout_ms);
   for (const auto* kind : {"pyramid/", "team-manager/", "fixture-manager/"}) {
     const auto addresses = nodes::addresses_with(access_->store(), kind);
     if (!addresses || !is_written) {
-      failure_ = refusal{UNAVAILABLE, records_unavailable()};
+      failure_ = refusal{UNAVAILABLE, front::records_unavailable()};
       return;
     }
     const std::lock_guard guard{cache_->mutex};
@@ -181,7 +183,7 @@ void directory_reader::visit_range(std::string_view first, std::string_view last
       guard.unlock();
       auto read = actors::system_clock().steady_ms() < deadline_ms_
                     ? read_listed_league(*views_, access_->store(), key)
-                    : refuse(UNAVAILABLE, records_unavailable());
+                    : refuse(UNAVAILABLE, front::records_unavailable());
       if (!read) {
         failure_ = std::move(read.error());
         return;
@@ -231,4 +233,4 @@ bool directory_reader::may_list(const listed_division& x) const {
          || own_leagues_.contains(pyramid_of(x.key));
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

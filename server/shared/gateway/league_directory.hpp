@@ -15,7 +15,7 @@
 #include <set>
 #include <string>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// While a partition has no leader, what was read from replicas is used for this long.
 inline constexpr int64_t replica_lists_lifetime_ms = 2'000;
@@ -29,11 +29,11 @@ struct directory_cache;
 class league_directory {
 public:
   /// Construct it before the gateway's views start. `runtime` must outlive it.
-  explicit league_directory(gateway& runtime);
+  explicit league_directory(front::gateway& runtime);
 
   /// Calls `done` with whether any league's audience is EVERYBODY, or with the last answer if that
   /// is unknown. The league `first` is tried before the others, which may still have to be read.
-  void find_public_league(consistency level, const std::string& first,
+  void find_public_league(front::consistency level, const std::string& first,
                           const std::function<void(bool)>& done);
 
   /// The number of leagues in the cache.
@@ -45,7 +45,7 @@ private:
   /// Returns null, and frees the cache, unless it is needed.
   std::shared_ptr<directory_cache> replica_cache(bool is_needed);
 
-  gateway& runtime_;
+  front::gateway& runtime_;
   const std::shared_ptr<directory_cache> current_;
   /// Null on a single server.
   const std::unique_ptr<nodes::league_access> replicas_;
@@ -62,7 +62,7 @@ public:
   using visitor = std::function<bool(const shared_league&)>;
 
   /// `Grant{}` is a visitor. At the level `replica`, it reads from replicas if leaders are missing.
-  directory_reader(league_directory& from, consistency level, const Grant& who);
+  directory_reader(league_directory& from, front::consistency level, const Grant& who);
 
   /// Null if there is no such league, or if the caller may not read it.
   shared_league find(std::string_view pyramid);
@@ -93,11 +93,11 @@ private:
   nodes::league_access* access_;
   /// `views_` has the cache's changes before this time.
   std::chrono::steady_clock::time_point began_;
-  const int64_t deadline_ms_ = actors::system_clock().steady_ms() + view_timeout_ms;
+  const int64_t deadline_ms_ = actors::system_clock().steady_ms() + front::view_timeout_ms;
   std::optional<refusal> failure_;
   std::array<bool, Audience_ARRAYSIZE> audiences_{};
   bool is_in_every_league_;
   std::set<std::string, std::less<>> own_leagues_;
 };
 
-} // namespace touchline::front
+} // namespace touchline::server

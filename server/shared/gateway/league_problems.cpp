@@ -2,30 +2,31 @@
 
 #include "messages/league/privacy/query_subject.hpp"
 
-namespace touchline::front {
+namespace touchline::server {
 
-problem removed_league() {
-  return wrong(NOT_FOUND,
-               phrase("route.league-or-season-not-found", "This league or season does not exist."));
+front::problem removed_league() {
+  return front::wrong(
+    NOT_FOUND, phrase("route.league-or-season-not-found", "This league or season does not exist."));
 }
 
-problem administrators_only() {
-  return wrong(FORBIDDEN, for_administrators_only());
+front::problem administrators_only() {
+  return front::wrong(FORBIDDEN, for_administrators_only());
 }
 
-problem private_league(const Grant& who) {
+front::problem private_league(const Grant& who) {
   if (who.account().empty())
-    return wrong(UNAUTHENTICATED,
-                 phrase("route.private-league", "This league is private. Sign in to see it."));
-  return wrong(FORBIDDEN, phrase("route.private-league-other-account",
-                                 "This league is private, and your account does not belong to it. "
-                                 "Ask the league's administrators for access."));
+    return front::wrong(UNAUTHENTICATED, phrase("route.private-league",
+                                                "This league is private. Sign in to see it."));
+  return front::wrong(FORBIDDEN,
+                      phrase("route.private-league-other-account",
+                             "This league is private, and your account does not belong to it. "
+                             "Ask the league's administrators for access."));
 }
 
-problem suspended_league(const Grant& who) {
-  return wrong(who.account().empty() ? UNAUTHENTICATED : FORBIDDEN,
-               phrase("route.suspended-not-published",
-                      "This league is suspended. Only its own accounts can see it."));
+front::problem suspended_league(const Grant& who) {
+  return front::wrong(who.account().empty() ? UNAUTHENTICATED : FORBIDDEN,
+                      phrase("route.suspended-not-published",
+                             "This league is suspended. Only its own accounts can see it."));
 }
 
 phrase no_changes_while_suspended(const std::string& reason) {
@@ -35,8 +36,8 @@ phrase no_changes_while_suspended(const std::string& reason) {
                 {{"reason", reason}});
 }
 
-std::optional<problem> check_reader(const Grant& who, std::string_view pyramid,
-                                    const publication& rules, bool is_public) {
+std::optional<front::problem> check_reader(const Grant& who, std::string_view pyramid,
+                                           const publication& rules, bool is_public) {
   if (may_read_entity(who, pyramid, rules, is_public))
     return std::nullopt;
   if (rules.is_suspended)
@@ -47,14 +48,15 @@ std::optional<problem> check_reader(const Grant& who, std::string_view pyramid,
     return removed_league();
   const auto code = who.account().empty() ? UNAUTHENTICATED : FORBIDDEN;
   if (rules.published_to(who, pyramid) == NOT_PUBLISHED)
-    return wrong(
+    return front::wrong(
       code,
       phrase(
         "route.competition-not-published",
         "This competition is not published. Sign in with an account of its league to see it."));
-  return wrong(code, phrase("route.results-not-published",
-                            "This competition publishes fixtures only. Sign in with an account of "
-                            "its league to see results and tables."));
+  return front::wrong(code,
+                      phrase("route.results-not-published",
+                             "This competition publishes fixtures only. Sign in with an account of "
+                             "its league to see results and tables."));
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

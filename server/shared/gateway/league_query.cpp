@@ -10,9 +10,9 @@
 #include "messages/runtime/text.hpp"
 #include "server/shared/reads/optional_reads.hpp"
 
-namespace touchline::front {
+namespace touchline::server {
 
-league_query::league_query(gateway_query& running)
+league_query::league_query(front::gateway_query& running)
   : current{running},
     services{services_of(running)},
     access{running.services().access},
@@ -20,7 +20,7 @@ league_query::league_query(gateway_query& running)
 
 std::optional<refusal> league_query::check_whole_league() const {
   const auto& x = current.request();
-  nodes::optional_reads reads{access};
+  optional_reads reads{access};
   const auto own = reads.of_league<League, PyramidDescribe>(
     subject_of(*x.where.found->info, *x.message).pyramid);
   // The query's permissions have already decided which committee role may send it.
@@ -31,13 +31,14 @@ std::optional<refusal> league_query::check_whole_league() const {
 }
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
-void admit_query(league_services& services, const shared_exchange& x,
+void admit_query(league_services& services, const front::shared_exchange& x,
                  const std::function<void()>& then) {
   const auto& info = *x->where.found->info;
   if (is_service(x->holder->account()) && !is_open_to_viewers(info))
-    return x->refuse(wrong(FORBIDDEN, info.name
-                                        + " can show personal data, so service tokens cannot use "
-                                          "it. Sign in as an administrator."));
+    return x->refuse(
+      front::wrong(FORBIDDEN, info.name
+                                + " can show personal data, so service tokens cannot use "
+                                  "it. Sign in as an administrator."));
   // minutes.get was released with 400 instead of 422, and with 403 instead of 401.
   const bool is_minutes = info.number == number_of<MinutesGet>;
   constexpr unsigned bad_request = 400;
@@ -52,17 +53,17 @@ void admit_query(league_services& services, const shared_exchange& x,
     return then();
   // Queries read views and the store, which the partitions' locks do not cover during a load.
   services.sources_for(*x).published.find_league(
-    pyramid_of_address(address),
-    [&services, x, address, then, is_minutes](const tl::expected<publication, problem>& shown) {
+    pyramid_of_address(address), [&services, x, address, then, is_minutes](
+                                   const tl::expected<publication, front::problem>& shown) {
       if (!shown && shown.error().code == CONFLICT)
         return x->refuse(shown.error());
       if (is_minutes && shown
           && !may_read(*x->holder, pyramid_of_address(address), shown->disclosure,
                        x->config.public_reads))
-        return x->refuse(wrong(FORBIDDEN, private_league(*x->holder).detail));
+        return x->refuse(front::wrong(FORBIDDEN, private_league(*x->holder).detail));
       services.when_shown(x, address, then);
     });
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -16,7 +16,7 @@
 #include <functional>
 #include <optional>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// For administrators' reads of whole leagues. Visitors use the default pool.
 inline constexpr query_pool league_pool{"leagues", 2, max_waiting_league_reads,
@@ -27,7 +27,7 @@ league_services& services_of(query_context& current);
 
 /// What the function of a league's query can consult.
 struct league_query {
-  explicit league_query(gateway_query& running);
+  explicit league_query(front::gateway_query& running);
 
   /// Refuses a caller who does not administer the league that the query's league has joined.
   /// Blocks.
@@ -35,11 +35,11 @@ struct league_query {
 
   /// Return this if a field of the query is not valid.
   tl::unexpected<refusal> invalid(std::string field, phrase why) const {
-    return current.reject(wrong(INVALID_ARGUMENT, std::move(why), std::move(field)));
+    return current.reject(front::wrong(INVALID_ARGUMENT, std::move(why), std::move(field)));
   }
 
   /// Has `views`, `ask` and `reject`.
-  gateway_query& current;
+  front::gateway_query& current;
   league_services& services;
   nodes::league_access& access;
   const Grant& who;
@@ -50,7 +50,7 @@ template <class Message, class Function>
 void add_league_query(application& app, Function function, const query_pool& pool = {}) {
   const auto run
     = [function](const Message& asked, query_context& current) -> query_result<Message> {
-    auto* running = dynamic_cast<gateway_query*>(&current);
+    auto* running = dynamic_cast<front::gateway_query*>(&current);
     if (!running)
       return refuse(UNSUPPORTED, "The league's queries need a gateway.");
     return function(asked, league_query{*running});
@@ -72,7 +72,7 @@ void add_whole_league_query(application& app, Function function,
 }
 
 /// Calls `then` if the caller may read about the query's league; otherwise refuses the exchange.
-void admit_query(league_services& services, const shared_exchange& x,
+void admit_query(league_services& services, const front::shared_exchange& x,
                  const std::function<void()>& then);
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -4,40 +4,41 @@
 
 #include <algorithm>
 
-namespace touchline::front {
+namespace touchline::server {
 
-league_services::league_services(gateway& runtime)
+league_services::league_services(front::gateway& runtime)
   : base{runtime},
     histories{base.access, base.queries} {}
 
 league_sources league_services::leader_sources() {
-  return {consistency::leader, published, homes};
+  return {front::consistency::leader, published, homes};
 }
 
 league_sources league_services::public_sources() {
   if (!base.replicas)
     return leader_sources();
-  return {consistency::replica, published_by_replicas, homes_by_replicas};
+  return {front::consistency::replica, published_by_replicas, homes_by_replicas};
 }
 
-league_sources league_services::sources_for(const exchange& x) {
+league_sources league_services::sources_for(const front::exchange& x) {
   const bool is_visitor = x.request.header("authorization").empty() && x.url_credential.empty();
-  return is_visitor && x.wanted.level == consistency::replica ? public_sources() : leader_sources();
+  return is_visitor && x.wanted.level == front::consistency::replica ? public_sources()
+                                                                     : leader_sources();
 }
 
-void league_services::note_staleness(exchange& x, const league_sources& used) const {
-  if (used.level == consistency::replica)
+void league_services::note_staleness(front::exchange& x, const league_sources& used) const {
+  if (used.level == front::consistency::replica)
     x.stale_ms = std::max(x.stale_ms, base.replicas->staleness_since(x.began - rules_lifetime));
 }
 
-void league_services::when_shown(const shared_exchange& x, const std::string& address,
+void league_services::when_shown(const front::shared_exchange& x, const std::string& address,
                                  std::function<void()> then) {
   const auto pyramid = address.empty() ? std::string{} : pyramid_of_address(address);
   if (pyramid.empty() || is_insider(*x->holder, pyramid))
     return then();
   sources_for(*x).published.find_access(
-    address,
-    [this, x, pyramid, then = std::move(then)](const tl::expected<publication, problem>& found) {
+    address, [this, x, pyramid,
+              then = std::move(then)](const tl::expected<publication, front::problem>& found) {
       if (!found)
         return x->refuse(found.error());
       x->wanted.changed_until_ms = found->covers_until_ms;
@@ -54,4 +55,4 @@ bool league_services::is_shown(const Grant& who, const std::string& address) {
          || may_read_entity(who, pyramid, published.wait_for(address), base.config.public_reads);
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

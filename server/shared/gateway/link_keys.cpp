@@ -11,7 +11,7 @@
 #include <optional>
 #include <utility>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -48,11 +48,11 @@ bool may_keep_links(const AccountDetails& maker) {
   return !sees_no_players(rights);
 }
 
-using link_callback = std::function<void(tl::expected<checked_link, problem>)>;
+using link_callback = std::function<void(tl::expected<checked_link, front::problem>)>;
 
 /// Goes on with an account that has its rights, or tells `done` why not.
-void with_account(guarded_client& client, const std::string& account, const link_callback& done,
-                  std::function<void(const AccountDetails&)> then) {
+void with_account(front::guarded_client& client, const std::string& account,
+                  const link_callback& done, std::function<void(const AccountDetails&)> then) {
   auto get = std::make_shared<AccountGet>();
   get->set_account(account);
   client.ask("link-check", *catalogue_data::find(number_of<AccountGet>), get,
@@ -63,7 +63,7 @@ void with_account(guarded_client& client, const std::string& account, const link
                // Other refusals can name the account.
                auto why = x.ok() || x.code == NOT_FOUND
                             ? revoked_link()
-                            : problem_of({x.code, records_unavailable()});
+                            : front::problem_of({x.code, front::records_unavailable()});
                why.retry_after_ms = retry_after_ms;
                done(tl::unexpected{std::move(why)});
              });
@@ -73,7 +73,7 @@ void with_account(guarded_client& client, const std::string& account, const link
 void check_link_league(publications& records, const checked_link& found,
                        const link_callback& done) {
   records.find_link_refusal(std::string{tenant_of_account(found.link.account())},
-                            [done, found](const std::optional<problem>& why) {
+                            [done, found](const std::optional<front::problem>& why) {
                               if (why)
                                 return done(tl::unexpected{*why});
                               done(found);
@@ -85,7 +85,8 @@ void check_not_handed_on(publications& records, const checked_link& found,
   records.find_handed_on(found.maker.account(), found.link.account(),
                          [&records, done, found](std::optional<bool> handed_on) {
                            if (!handed_on)
-                             return done(tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});
+                             return done(tl::unexpected{
+                               front::wrong(UNAVAILABLE, front::records_unavailable())});
                            if (*handed_on)
                              return done(tl::unexpected{revoked_link()});
                            check_link_league(records, found, done);
@@ -109,21 +110,22 @@ bool has_scope(const nodes::identity_key& key, std::string_view text, link_scope
   return content_of_key(key, text, needed).has_value();
 }
 
-problem revoked_link() {
-  return wrong(UNAUTHENTICATED,
-               phrase("route.link-revoked", "This link has been revoked. Ask for a new one."),
-               "key");
+front::problem revoked_link() {
+  return front::wrong(
+    UNAUTHENTICATED, phrase("route.link-revoked", "This link has been revoked. Ask for a new one."),
+    "key");
 }
 
-void check_link(guarded_client& client, publications& records, const nodes::identity_key& key,
-                std::string_view text, link_scope needed, const link_callback& done) {
+void check_link(front::guarded_client& client, publications& records,
+                const nodes::identity_key& key, std::string_view text, link_scope needed,
+                const link_callback& done) {
   const auto content = content_of_key(key, text, needed);
   if (!content)
-    return done(
-      tl::unexpected{wrong(UNAUTHENTICATED,
-                           phrase("route.link-invalid",
-                                  "This link is incomplete or no longer valid. Ask for a new one."),
-                           "key")});
+    return done(tl::unexpected{
+      front::wrong(UNAUTHENTICATED,
+                   phrase("route.link-invalid",
+                          "This link is incomplete or no longer valid. Ask for a new one."),
+                   "key")});
   const auto first = content->find(':');
   const auto last = content->rfind(':');
   const auto account = content->substr(first + 1, last - first - 1);
@@ -145,4 +147,4 @@ bool may_share_team(const Grant& who, const team_place& place) {
          || (who.role() == TEAM_OWNER && acts_for(who, place.pyramid, place.team));
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -14,7 +14,7 @@
 #include <string>
 #include <string_view>
 
-namespace touchline::front {
+namespace touchline::server {
 
 enum class link_scope : uint8_t {
   calendars,
@@ -33,7 +33,7 @@ std::string link_key(const nodes::identity_key& key, link_scope scope, const std
 bool has_scope(const nodes::identity_key& key, std::string_view text, link_scope needed);
 
 /// The refusal of a link that no longer works. It names nobody.
-problem revoked_link();
+front::problem revoked_link();
 
 /// The accounts behind a key that works.
 struct checked_link {
@@ -43,11 +43,11 @@ struct checked_link {
 
 /// UNAUTHENTICATED if the key is not for this scope or was revoked, or if its maker's account was
 /// suspended or handed on. Asks each time. `done` is called at once or later, on any thread.
-void check_link(guarded_client& client, publications& records, const nodes::identity_key& key,
-                std::string_view text, link_scope needed,
-                const std::function<void(tl::expected<checked_link, problem>)>& done);
+void check_link(front::guarded_client& client, publications& records,
+                const nodes::identity_key& key, std::string_view text, link_scope needed,
+                const std::function<void(tl::expected<checked_link, front::problem>)>& done);
 
 /// Whether an account may give out a link to a team: as its official or an administrator.
 bool may_share_team(const Grant& who, const team_place& place);
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// The same for "Jo.Smith+cup@example.org" and "josmith@example.org", which often share an inbox.
 /// It is too short to identify an address, which must be valid.
@@ -17,17 +17,17 @@ uint32_t mailbox_hash(const nodes::identity_key& key, const std::string& address
 class link_request_limits {
 public:
   /// `services` must outlive it.
-  link_request_limits(gateway& services, const nodes::sign_up_rates& rates);
+  link_request_limits(front::gateway& services, const sign_up_rates& rates);
 
   /// Counts a request, or says how long to wait.
-  std::optional<problem> take(const exchange& x, const std::string& address,
-                              const std::string& group = {});
+  std::optional<front::problem> take(const front::exchange& x, const std::string& address,
+                                     const std::string& group = {});
 
 private:
-  gateway& services_;
-  rate_limiter by_ip_address_;
-  rate_limiter by_recipient_;
-  rate_limiter by_group_;
+  front::gateway& services_;
+  front::rate_limiter by_ip_address_;
+  front::rate_limiter by_recipient_;
+  front::rate_limiter by_group_;
 };
 
-} // namespace touchline::front
+} // namespace touchline::server

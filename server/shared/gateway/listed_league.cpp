@@ -11,7 +11,7 @@
 
 #include <algorithm>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -29,7 +29,7 @@ storage::result<bool> has_had_events(const storage::store& from, const std::stri
   });
 }
 
-void apply_suspensions(const nodes::league_structure& from, listed_league& to) {
+void apply_suspensions(const league_structure& from, listed_league& to) {
   for (const auto& [key, tenant] : from.tenants) {
     to.is_suspended |= tenant.is_suspended;
     if (key != to.pyramid && std::ranges::count(to.related, key) == 0)
@@ -39,7 +39,7 @@ void apply_suspensions(const nodes::league_structure& from, listed_league& to) {
     to.audience = OWN_ACCOUNTS;
 }
 
-void add_listed_divisions(const nodes::league_structure& from, listed_league& to) {
+void add_listed_divisions(const league_structure& from, listed_league& to) {
   const auto& settings = from.league.settings();
   const bool has_moved = from.league.pyramid() != to.pyramid;
   const auto add = [&](const std::string& key, const Division& as) {
@@ -65,9 +65,9 @@ void add_listed_divisions(const nodes::league_structure& from, listed_league& to
     const auto choice = choice_for(shown, key);
     if (choice != NOT_CHOSEN)
       entry["published"] = Published_Name(choice);
-    to.divisions.push_back(
-      {key, as.name(), nodes::searchable_words(as.name()), stored->seasons.back(),
-       entry.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace), choice, has_moved});
+    to.divisions.push_back({key, as.name(), searchable_words(as.name()), stored->seasons.back(),
+                            entry.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace),
+                            choice, has_moved});
     to.divisions.back().json.shrink_to_fit();
   };
   for (const auto& division : from.league.divisions()) {
@@ -84,14 +84,14 @@ tl::expected<void, refusal> add_listed_teams(view_reader& views, listed_league& 
   for (uint32_t i = 0; i < to.divisions.size(); ++i)
     divisions.emplace(to.divisions[i].key, i);
   std::map<std::string, std::string> club_words;
-  const auto add_club = [&club_words](const nodes::LeagueRow& row) {
+  const auto add_club = [&club_words](const LeagueRow& row) {
     club_words[row.club().team()] = row.club().words();
     return true;
   };
   const auto append = [&to](std::string_view text) {
     return static_cast<uint32_t>(to.team_text.append(text).size());
   };
-  const auto add_team = [&](const nodes::LeagueRow& row) {
+  const auto add_team = [&](const LeagueRow& row) {
     const auto& x = row.team();
     if (const auto division = divisions.find(x.league()); division != divisions.end())
       to.teams.push_back({append({}), append(x.words()),
@@ -99,10 +99,9 @@ tl::expected<void, refusal> add_listed_teams(view_reader& views, listed_league& 
                           append(x.team()), division->second});
     return true;
   };
-  return views.each(nodes::league_view, {.prefix = {to.shown_as(), "club"}}, add_club)
-    .and_then([&] {
-      return views.each(nodes::league_view, {.prefix = {to.pyramid, "team"}}, add_team);
-    });
+  return views.each(league_view, {.prefix = {to.shown_as(), "club"}}, add_club).and_then([&] {
+    return views.each(league_view, {.prefix = {to.pyramid, "team"}}, add_team);
+  });
 }
 
 } // namespace
@@ -110,7 +109,7 @@ tl::expected<void, refusal> add_listed_teams(view_reader& views, listed_league& 
 tl::expected<listed_league, refusal> read_listed_league(view_reader& views,
                                                         const storage::store& from,
                                                         const std::string& pyramid) {
-  const auto structure = nodes::read_structure(views, pyramid);
+  const auto structure = read_structure(views, pyramid);
   if (!structure)
     return tl::unexpected{structure.error()};
   const auto& own = structure->own();
@@ -122,7 +121,7 @@ tl::expected<listed_league, refusal> read_listed_league(view_reader& views,
   const auto has_lost_rules
     = out.exists && !own.has_rules ? has_had_events(from, "team-manager/" + pyramid) : false;
   if (!has_lost_rules && has_lost_rules.error().code != storage::error_code::damaged)
-    return refuse(UNAVAILABLE, records_unavailable());
+    return refuse(UNAVAILABLE, front::records_unavailable());
   if (out.exists && !has_lost_rules.value_or(true) && Audience_IsValid(own.disclosure.audience()))
     out.audience = own.disclosure.audience();
   out.related = actors::member_pyramids(own.described);
@@ -130,7 +129,7 @@ tl::expected<listed_league, refusal> read_listed_league(view_reader& views,
     out.related.push_back(own.described.joined_to());
   out.joined_to = structure->league.joined_to();
   if (!out.joined_to.empty()) {
-    const auto joined = nodes::read_structure(views, out.joined_to);
+    const auto joined = read_structure(views, out.joined_to);
     if (!joined)
       return tl::unexpected{joined.error()};
     add_listed_divisions(*joined, out);
@@ -138,7 +137,7 @@ tl::expected<listed_league, refusal> read_listed_league(view_reader& views,
   }
   out.name
     = out.divisions.empty() ? structure->league.settings().name() : out.divisions.front().name;
-  out.words = nodes::searchable_words(out.name);
+  out.words = searchable_words(out.name);
   add_listed_divisions(*structure, out);
   apply_suspensions(*structure, out);
   return add_listed_teams(views, out).map([&out] {
@@ -148,4 +147,4 @@ tl::expected<listed_league, refusal> read_listed_league(view_reader& views,
   });
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

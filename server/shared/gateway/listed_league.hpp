@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// A division or cup that has a season.
 struct listed_division {
@@ -68,4 +68,4 @@ tl::expected<listed_league, refusal> read_listed_league(view_reader& views,
                                                         const storage::store& from,
                                                         const std::string& pyramid);
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// How many moves are followed from one address. After that, the team's last season there is shown.
 inline constexpr int max_followed_moves = 8;
@@ -26,4 +26,4 @@ inline std::optional<TeamGet> moved_team(const TeamDetails& team, int moves) {
   return team_request(team.moved_to_league(), team.moved_to_team());
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

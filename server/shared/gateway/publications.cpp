@@ -21,7 +21,7 @@
 #include <array>
 #include <future>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
@@ -54,52 +54,51 @@ publication under_terms(publication rules, const LeagueHosting& terms) {
 
 /// A lookup of what the function `Read` of `privacy_facts` says about an address.
 template <class Value, auto Read, class... More>
-tl::expected<Value, problem> read_fact(lookup_source& from, const std::string& address,
-                                       More... more) {
-  nodes::privacy_facts facts{from.store(), from.summaries(),
-                             std::bind_front(&lookup_source::prepare_stream, &from)};
+tl::expected<Value, front::problem> read_fact(front::lookup_source& from,
+                                              const std::string& address, More... more) {
+  privacy_facts facts{from.store(), from.summaries(),
+                      std::bind_front(&front::lookup_source::prepare_stream, &from)};
   if (auto found = std::invoke(Read, facts, address, more...))
     return std::move(*found);
-  return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};
+  return tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())};
 }
 
 using shared_children = std::shared_ptr<const known_children>;
 
 /// A clock that has jumped ahead must not turn children into adults.
-tl::expected<shared_children, problem> read_children(lookup_source& from,
-                                                     const std::string& address) {
-  auto found = read_fact<shared_children, &nodes::privacy_facts::children_of>(from, address,
-                                                                              from.earliest_ms());
+tl::expected<shared_children, front::problem> read_children(front::lookup_source& from,
+                                                            const std::string& address) {
+  auto found
+    = read_fact<shared_children, &privacy_facts::children_of>(from, address, from.earliest_ms());
   if (found && *found && !(*found)->is_complete())
     from.mark_provisional();
   return found;
 }
 
-constexpr lookup<nodes::entity_standing> standing_lookup{
-  "standing", read_fact<nodes::entity_standing, &nodes::privacy_facts::standing_of>,
-  lookup_reuse::also_on_failure};
-constexpr lookup<bool> earlier_choice_lookup{
-  "earlier-choice", read_fact<bool, &nodes::privacy_facts::chose_names_earlier>};
-constexpr lookup<int64_t> invitation_lookup{
-  "invitation", read_fact<int64_t, &nodes::privacy_facts::invited_ms>, lookup_reuse::never};
-constexpr lookup<nodes::session_history> sessions_lookup{
-  "sessions", read_fact<nodes::session_history, &nodes::privacy_facts::sessions_of>,
-  lookup_reuse::never};
+constexpr front::lookup<entity_standing> standing_lookup{
+  "standing", read_fact<entity_standing, &privacy_facts::standing_of>,
+  front::lookup_reuse::also_on_failure};
+constexpr front::lookup<bool> earlier_choice_lookup{
+  "earlier-choice", read_fact<bool, &privacy_facts::chose_names_earlier>};
+constexpr front::lookup<int64_t> invitation_lookup{
+  "invitation", read_fact<int64_t, &privacy_facts::invited_ms>, front::lookup_reuse::never};
+constexpr front::lookup<session_history> sessions_lookup{
+  "sessions", read_fact<session_history, &privacy_facts::sessions_of>, front::lookup_reuse::never};
 /// Never reused: a hidden player must not show at the new club even for a moment.
-constexpr lookup<std::shared_ptr<const player_careers>> careers_lookup{
-  "careers", read_fact<std::shared_ptr<const player_careers>, &nodes::privacy_facts::careers_of>,
-  lookup_reuse::never};
-constexpr lookup<shared_children> children_lookup{"children", read_children,
-                                                  lookup_reuse::also_on_failure};
+constexpr front::lookup<std::shared_ptr<const player_careers>> careers_lookup{
+  "careers", read_fact<std::shared_ptr<const player_careers>, &privacy_facts::careers_of>,
+  front::lookup_reuse::never};
+constexpr front::lookup<shared_children> children_lookup{"children", read_children,
+                                                         front::lookup_reuse::also_on_failure};
 
 /// Adds the rules of the view to the audience. Without them, tables are shown, but people are not.
-publication complete_rules(lookup_source& from, const std::string& pyramid,
+publication complete_rules(front::lookup_source& from, const std::string& pyramid,
                            const LeagueRules& known) {
   std::vector addresses{"site/" + pyramid, "team-manager/" + pyramid};
   if (withholds_results(known.disclosure()))
     addresses.push_back("pyramid/" + pyramid);
-  auto all = from.read_views(addresses,
-                             [&](view_reader& x) { return nodes::read_league_rules(x, pyramid); });
+  auto all
+    = from.read_views(addresses, [&](view_reader& x) { return read_league_rules(x, pyramid); });
   const auto has_chosen = all && !all->youth().competitions().empty()
                             ? earlier_choice_lookup.read(from, addresses.front())
                             : false;
@@ -109,12 +108,12 @@ publication complete_rules(lookup_source& from, const std::string& pyramid,
   }
   // A load may have begun to delete the league since its audience was read.
   *all->mutable_rules() = known;
-  return nodes::publication_of(*all, *has_chosen);
+  return publication_of(*all, *has_chosen);
 }
 
 /// The team manager is asked for the audience, because unlike a view it refuses during a load, and
 /// a replica of it answers without a leader.
-publications::result read_publication(lookup_source& from, const std::string& address) {
+publications::result read_publication(front::lookup_source& from, const std::string& address) {
   LeagueGet question;
   question.set_league(pyramid_of_address(address));
   const auto found = from.ask(question);
@@ -126,7 +125,8 @@ publications::result read_publication(lookup_source& from, const std::string& ad
   }
   LeagueRules rules;
   if (!x.ok() || !rules.ParseFromString(x.body)) {
-    auto why = problem_of({x.ok() ? DAMAGED : x.code,
+    auto why
+      = front::problem_of({x.ok() ? DAMAGED : x.code,
                            x.ok() ? "The server could not decode the league's rules." : x.text});
     why.retry_after_ms = found.retry_after_ms;
     return tl::unexpected{std::move(why)};
@@ -138,7 +138,7 @@ publications::result read_publication(lookup_source& from, const std::string& ad
   return last;
 }
 
-constexpr lookup<publication> league_lookup{"league", read_publication};
+constexpr front::lookup<publication> league_lookup{"league", read_publication};
 
 void add_careers(publication& rules, const decltype(careers_lookup)::result& all) {
   rules.is_assumed = rules.is_assumed || !all;
@@ -170,7 +170,7 @@ std::string published_address(const message_info& info, const google::protobuf::
   const auto key = body.GetReflection()->GetString(body, league);
   const bool lists_teams
     = info.number == number_of<TeamList> || info.number == number_of<AliasList>;
-  return lists_teams ? nodes::team_list_address(key) : nodes::league_address(key);
+  return lists_teams ? team_list_address(key) : league_address(key);
 }
 
 bool may_hide(const message_info& info, const google::protobuf::Message& body) {
@@ -183,13 +183,13 @@ bool may_hide(const message_info& info, const google::protobuf::Message& body) {
   return std::ranges::count(hiding, info.number) > 0;
 }
 
-lookup_options rule_cache_options() {
+front::lookup_options rule_cache_options() {
   return {rules_lease_ms,
           {"erasures", "fixture-manager", "people", "pyramid", "site", "team", "team-manager"},
-          nodes::may_change_privacy};
+          may_change_privacy};
 }
 
-void forget_changed_rules(lookup_cache& cache, const message_info& info,
+void forget_changed_rules(front::lookup_cache& cache, const message_info& info,
                           const google::protobuf::Message& body) {
   constexpr std::array others{number_of<LeagueUpdate>,        number_of<LeagueConfigure>,
                               number_of<DeskUpdate>,          number_of<TeamCreate>,
@@ -293,8 +293,8 @@ void publications::find_filter(const std::string& address, const google::protobu
   });
 }
 
-tl::expected<bool, problem> publications::is_session_revoked(const std::string& account,
-                                                             int64_t issued_ms) const {
+tl::expected<bool, front::problem> publications::is_session_revoked(const std::string& account,
+                                                                    int64_t issued_ms) const {
   const auto found = cache_.wait_for(sessions_lookup, "identity/" + account, level_);
   if (!found)
     return tl::unexpected{found.error()};
@@ -305,7 +305,7 @@ publication publications::wait_for(const std::string& address) const {
   const auto pyramid = pyramid_of_address(address);
   auto rules = wait_for_league(pyramid);
   const auto found = cache_.wait_for(standing_lookup, address, level_);
-  const auto standing = found ? **found : nodes::entity_standing{.is_removed = true};
+  const auto standing = found ? **found : entity_standing{.is_removed = true};
   standing.apply_to(rules, address);
   rules.is_assumed = rules.is_assumed || !found;
   if (!pyramid.empty() && rules.people.shown() != NO_NAMES)
@@ -315,8 +315,8 @@ publication publications::wait_for(const std::string& address) const {
   return without_stale_parts(std::move(rules));
 }
 
-void publications::find_link_refusal(const std::string& pyramid,
-                                     std::function<void(std::optional<problem>)> done) const {
+void publications::find_link_refusal(
+  const std::string& pyramid, std::function<void(std::optional<front::problem>)> done) const {
   hosting_.find(pyramid, level_, [done = std::move(done)](const auto& terms) {
     if (!terms)
       return done(terms.error());
@@ -342,4 +342,4 @@ void publications::find_handed_on(const std::string& account, const std::string&
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -5,15 +5,15 @@
 #include "messages/league/privacy/publication.hpp"
 #include "messages/league/privacy/rules_lease.hpp"
 #include "nodes/front/views/lookup_cache.hpp"
-#include "server/shared/reads/privacy_facts.hpp"
 #include "server/shared/gateway/hosting_records.hpp"
+#include "server/shared/reads/privacy_facts.hpp"
 
 #include <chrono>
 #include <functional>
 #include <optional>
 #include <string>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// How long `publications::wait_for_league` waits, in milliseconds.
 inline constexpr int64_t rules_timeout_ms = 2'000;
@@ -28,26 +28,26 @@ std::string published_address(const message_info& info, const google::protobuf::
 bool may_hide(const message_info& info, const google::protobuf::Message& body);
 
 /// The records that invalidate cached rules.
-lookup_options rule_cache_options();
+front::lookup_options rule_cache_options();
 
 /// Applies a command that succeeded at this gateway before its record has been read from the log.
-void forget_changed_rules(lookup_cache& cache, const message_info& info,
+void forget_changed_rules(front::lookup_cache& cache, const message_info& info,
                           const google::protobuf::Message& body);
 
 /// Thread safe. The `find` functions call back at once or later, on any thread. The `wait`
 /// functions block, so they are not for actors or callbacks.
 class publications {
 public:
-  using result = tl::expected<publication, problem>;
+  using result = tl::expected<publication, front::problem>;
 
   /// The arguments must outlive it. With `replicas`, the rules can be stale (see
   /// `publication::covers_until_ms`), and people are then withheld.
-  publications(lookup_cache& cache, hosting_records& hosting,
-               const replica_client* replicas = nullptr)
+  publications(front::lookup_cache& cache, hosting_records& hosting,
+               const front::replica_client* replicas = nullptr)
     : cache_{cache},
       hosting_{hosting},
       replicas_{replicas},
-      level_{replicas ? consistency::replica : consistency::leader} {}
+      level_{replicas ? front::consistency::replica : front::consistency::leader} {}
 
   /// The rules of a league as a whole, or why they are unknown: CONFLICT while it is being loaded.
   void find_league(const std::string& pyramid, std::function<void(result)> done) const;
@@ -72,12 +72,12 @@ public:
                       std::function<void(std::optional<bool>)> done) const;
 
   /// Whether the session that an account began at this time has been revoked. Blocks.
-  tl::expected<bool, problem> is_session_revoked(const std::string& account,
-                                                 int64_t issued_ms) const;
+  tl::expected<bool, front::problem> is_session_revoked(const std::string& account,
+                                                        int64_t issued_ms) const;
 
   /// Why the links of a league do not work, if it is suspended or that is unknown.
   void find_link_refusal(const std::string& pyramid,
-                         std::function<void(std::optional<problem>)> done) const;
+                         std::function<void(std::optional<front::problem>)> done) const;
 
   /// See privacy_facts::chose_names_earlier. False when the store fails.
   void find_earlier_choice(const std::string& pyramid, std::function<void(bool)> done) const;
@@ -85,10 +85,10 @@ public:
 private:
   publication without_stale_parts(publication rules) const;
 
-  lookup_cache& cache_;
+  front::lookup_cache& cache_;
   hosting_records& hosting_;
-  const replica_client* replicas_;
-  const consistency level_;
+  const front::replica_client* replicas_;
+  const front::consistency level_;
 };
 
-} // namespace touchline::front
+} // namespace touchline::server

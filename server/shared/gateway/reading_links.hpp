@@ -14,7 +14,7 @@
 #include <cstdint>
 #include <string>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// The links that an account can have at the same time: to a league, and to single teams.
 inline constexpr std::size_t max_links = 16;
@@ -30,11 +30,11 @@ struct link_services {
 };
 
 /// The holder's links to a league, by default to their own. Blocks.
-tl::expected<Links, problem> list_links(const std::string& league, const Grant& holder,
-                                        const link_services& services);
+tl::expected<Links, front::problem> list_links(const std::string& league, const Grant& holder,
+                                               const link_services& services);
 
 /// POST /v1/links creates a link and returns its key; DELETE /v1/links/{link} revokes one. Blocks.
-http_response answer_links(const http_request& request, const std::string& link,
-                           const Grant& holder, const link_services& services);
+front::http_response answer_links(const front::http_request& request, const std::string& link,
+                                  const Grant& holder, const link_services& services);
 
-} // namespace touchline::front
+} // namespace touchline::server

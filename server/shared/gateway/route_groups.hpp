@@ -6,7 +6,7 @@
 
 #include <string>
 
-namespace touchline::front {
+namespace touchline::server {
 
 /// Of the parameter `key`, in the OpenAPI document.
 inline constexpr const char* link_key_description
@@ -16,16 +16,16 @@ inline constexpr const char* link_key_description
 inline std::string season_path(const std::string& rest) {
   return "/v1/leagues/{league}/seasons/{season}/" + rest;
 }
-inline constexpr route_parameter league_in_path{"league", "path",
-                                                "The division's key, such as en.1"};
-inline constexpr route_parameter season_in_path{"season", "path",
-                                                "The season's key, such as 2022-23"};
+inline constexpr front::route_parameter league_in_path{"league", "path",
+                                                       "The division's key, such as en.1"};
+inline constexpr front::route_parameter season_in_path{"season", "path",
+                                                       "The season's key, such as 2022-23"};
 
 /// The list of leagues.
-void add_league_list_route(route_list& routes, league_services& services);
+void add_league_list_route(front::route_list& routes, league_services& services);
 
 /// Joining a separate league as a division.
-void add_join_routes(route_list& routes, league_services& services);
+void add_join_routes(front::route_list& routes, league_services& services);
 
 /// Drafts of a whole league, and new dates for matches.
 void add_schedule_queries(application& app);
@@ -37,16 +37,17 @@ void add_history_queries(application& app);
 void add_season_queries(application& app);
 
 /// Tables and fixtures as CSV, workbooks, calendars and positions by round.
-void add_export_routes(route_list& routes, league_services& services, message_handler& messages);
+void add_export_routes(front::route_list& routes, league_services& services,
+                       front::message_handler& messages);
 
 /// Importing a season.
-void add_import_routes(route_list& routes, league_services& services);
+void add_import_routes(front::route_list& routes, league_services& services);
 
 /// The accounts of a pyramid or club, and links.
-void add_league_account_routes(route_list& routes, league_services& services);
+void add_league_account_routes(front::route_list& routes, league_services& services);
 
 /// One team's fixtures for whoever has its link.
-void add_team_link_routes(route_list& routes, league_services& services);
+void add_team_link_routes(front::route_list& routes, league_services& services);
 
 /// The signed-in account's rights, matches and links.
 void add_own_account_queries(application& app);
@@ -55,11 +56,11 @@ void add_own_account_queries(application& app);
 void add_contact_query(application& app);
 
 /// Downloading and loading all data of a league.
-void add_league_data_routes(route_list& routes, league_services& services);
+void add_league_data_routes(front::route_list& routes, league_services& services);
 
 /// Finding, exporting and erasing a league's people.
 void add_person_queries(application& app);
-void add_person_routes(route_list& routes, league_services& services);
+void add_person_routes(front::route_list& routes, league_services& services);
 
 /// Players with the same name and date of birth.
 void add_duplicate_queries(application& app);
@@ -69,12 +70,12 @@ bool may_make_duplicates(const message_info& info);
 
 /// Adds a warning to the exchange for each of the command's players who is a likely duplicate, and
 /// then calls `then` on any thread.
-void warn_of_duplicates(league_services& services, const shared_exchange& x, const answer& reply,
-                        const std::function<void()>& then);
+void warn_of_duplicates(league_services& services, const front::shared_exchange& x,
+                        const answer& reply, const std::function<void()>& then);
 
 /// Makes the routes so far refuse to read a league that is being loaded. Many of them read the
 /// store, which the partitions' locks do not cover.
-void refuse_reads_during_load(route_list& routes, league_services& services);
+void refuse_reads_during_load(front::route_list& routes, league_services& services);
 
 /// How much of their quotas leagues use.
 void add_usage_queries(application& app);
@@ -83,22 +84,22 @@ void add_usage_queries(application& app);
 void add_money_queries(application& app);
 
 /// Applies a change of quotas or of a suspension at once. Ignores other commands.
-void note_hosting_command(league_services& services, const exchange& x);
+void note_hosting_command(league_services& services, const front::exchange& x);
 
 /// Lost passwords and unsubscribe links.
-void add_mail_routes(route_list& routes, gateway& services);
+void add_mail_routes(front::route_list& routes, front::gateway& services);
 
 /// Creating a league with a confirmed email address, if `hosting.sign-up` is on.
-void add_sign_up_routes(route_list& routes, gateway& services);
+void add_sign_up_routes(front::route_list& routes, front::gateway& services);
 
 /// The value that tells devices to drop their saved pages.
 void add_edition_query(application& app);
 
 /// A league's web app manifest.
-void add_manifest_route(route_list& routes, league_services& services);
+void add_manifest_route(front::route_list& routes, league_services& services);
 
 /// Responds with the web app's page for the request's path, which may be "Page not found".
-void serve_league_page(league_services& services, const shared_exchange& x);
+void serve_league_page(league_services& services, const front::shared_exchange& x);
 
 /// robots.txt and sitemap.xml.
 void add_crawler_routes(application& app);
@@ -107,9 +108,9 @@ void add_crawler_routes(application& app);
 void add_search_query(application& app);
 
 /// A league's home page and legal texts.
-void add_home_routes(route_list& routes, league_services& services);
+void add_home_routes(front::route_list& routes, league_services& services);
 
 /// The pages that are about a league, and its crest.
-void add_league_page_routes(route_list& routes, league_services& services);
+void add_league_page_routes(front::route_list& routes, league_services& services);
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -4,7 +4,7 @@
 #include "messages/runtime/record.pb.h"
 #include "nodes/records/stored_state.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -24,7 +24,7 @@ storage::result<bool> has_season(const storage::store& from, const std::string& 
   // The newest fact says it.
   for (auto position = *last; position > 0; --position) {
     if (*last - position >= max_silent_records) {
-      const auto state = read_state_of<actors::FixtureManagerState>(from, address);
+      const auto state = nodes::read_state_of<actors::FixtureManagerState>(from, address);
       return !state || !state->teams().empty();
     }
     auto bytes = from.read_record(address, position);
@@ -89,4 +89,4 @@ storage::result<std::vector<std::string>> newest_seasons_of(const storage::store
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Whether the fixture manager at an address has a season.
 storage::result<bool> has_season(const storage::store& from, const std::string& address);
@@ -27,4 +27,4 @@ storage::result<std::vector<std::string>> newest_seasons_of(const storage::store
                                                             std::size_t count,
                                                             const std::string& before = {});
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -5,18 +5,18 @@
 
 #include <optional>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Belongs to one thread. After the first failure, later reads give empty answers.
 class optional_reads {
 public:
-  explicit optional_reads(league_access& access) : access_{access}, client_{access} {}
+  explicit optional_reads(nodes::league_access& access) : access_{access}, client_{access} {}
 
   /// Answers the read with a number of the catalogue. Blocks.
   using source = std::function<answer(uint32_t, std::shared_ptr<const google::protobuf::Message>)>;
 
   /// Reads from `from` instead of the leaders.
-  optional_reads(league_access& access, source from)
+  optional_reads(nodes::league_access& access, source from)
     : access_{access},
       client_{access},
       source_{std::move(from)} {}
@@ -54,16 +54,16 @@ public:
     return read<Reply>(std::move(question));
   }
 
-  league_access& access() const noexcept { return access_; }
+  nodes::league_access& access() const noexcept { return access_; }
 
   /// The first read that failed for another reason.
   const std::optional<refusal>& failure() const noexcept { return failure_; }
 
 private:
-  league_access& access_;
+  nodes::league_access& access_;
   season_client client_;
   source source_;
   std::optional<refusal> failure_;
 };
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -21,7 +21,7 @@
 #include <algorithm>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -51,7 +51,7 @@ void add_to_career(const Player& player, const std::string& team, player_careers
 /// A transfer counts once the seller has released the player, because a request can name anybody.
 /// The buyer counts from the record that lets it sign, which is committed before it shows them.
 void add_transfers(const Record& record, player_careers& out) {
-  for (const auto& event : events_in<actors::TransferManagerEvent>(record))
+  for (const auto& event : nodes::events_in<actors::TransferManagerEvent>(record))
     add_to_career(event.confirmed().player(), event.confirmed().team(), out);
   for (const auto& sent : record.outgoing()) {
     EntityReply reply;
@@ -78,7 +78,7 @@ std::vector<const Player*> players_in(const actors::TeamEvent& event) {
 }
 
 void add_merges(const Record& record, actors::PeopleState& out) {
-  for (const auto& event : events_in<actors::PeopleEvent>(record))
+  for (const auto& event : nodes::events_in<actors::PeopleEvent>(record))
     if (event.has_merged() || event.has_split())
       actors::people_register::apply(out, event);
 }
@@ -107,7 +107,7 @@ void add_account_changes(const Record& record, account_facts& out) {
   auto& listed = out.history.listed;
   auto& until_ms = out.history.revoked_until_ms;
   bool is_signed_out = false;
-  for (const auto& event : events_in<actors::IdentityEvent>(record)) {
+  for (const auto& event : nodes::events_in<actors::IdentityEvent>(record)) {
     actors::identity::apply(out.account, event);
     is_signed_out = is_signed_out || signs_out_everywhere(event);
     if (event.has_created() || event.has_invited())
@@ -141,7 +141,7 @@ bool session_history::is_revoked(int64_t issued_ms) const {
 }
 
 void add_copied_reasons(const Record& record, copied_reasons& out) {
-  add_copies(events_in<actors::FixtureManagerEvent>(record), out);
+  add_copies(nodes::events_in<actors::FixtureManagerEvent>(record), out);
 }
 
 std::string league_address(const std::string& league) {
@@ -154,11 +154,13 @@ std::string team_list_address(const std::string& division) {
 
 bool may_change_privacy(std::string_view kind, const Record& record) {
   if (kind == "fixture-manager")
-    return std::ranges::any_of(events_in<actors::FixtureManagerEvent>(record), [](const auto& x) {
-      return x.has_generated() || x.removed() || x.has_requested() || !x.changed().joined().empty();
-    });
+    return std::ranges::any_of(nodes::events_in<actors::FixtureManagerEvent>(record),
+                               [](const auto& x) {
+                                 return x.has_generated() || x.removed() || x.has_requested()
+                                        || !x.changed().joined().empty();
+                               });
   if (kind == "team")
-    return std::ranges::any_of(events_in<actors::TeamEvent>(record), [](const auto& x) {
+    return std::ranges::any_of(nodes::events_in<actors::TeamEvent>(record), [](const auto& x) {
       return x.has_created() || x.has_season_opened() || x.has_moved() || !players_in(x).empty();
     });
   return kind == "people" ? record.cause().message() == number_of<PersonMerge>
@@ -176,7 +178,7 @@ std::shared_ptr<const privacy_facts::squad_history> privacy_facts::squad_at(
   const std::string& address) {
   const auto team = team_of_address(address);
   return summarise<squad_history>(address, [&team](const Record& record, squad_history& out) {
-    for (const auto& event : events_in<actors::TeamEvent>(record))
+    for (const auto& event : nodes::events_in<actors::TeamEvent>(record))
       for (const auto* player : players_in(event)) {
         add_to_career(*player, team, out.players);
         if (!event.has_transferred() || !player->date_of_birth().empty())
@@ -188,7 +190,7 @@ std::shared_ptr<const privacy_facts::squad_history> privacy_facts::squad_at(
 std::shared_ptr<const privacy_facts::season_facts> privacy_facts::season_at(
   const std::string& address) {
   return summarise<season_facts>(address, [](const Record& record, season_facts& out) {
-    const auto events = events_in<actors::FixtureManagerEvent>(record);
+    const auto events = nodes::events_in<actors::FixtureManagerEvent>(record);
     add_copies(events, out.copied);
     for (const auto& event : events) {
       if (event.has_generated())
@@ -216,7 +218,7 @@ std::optional<privacy_facts::season_status> privacy_facts::status_of(const std::
   }
   auto status = season_status::never_made;
   for (const char separator : std::string_view{is_pyramid ? "/." : "/"}) {
-    const auto addresses = addresses_with(from_, season_prefix + key + separator);
+    const auto addresses = nodes::addresses_with(from_, season_prefix + key + separator);
     if (!addresses)
       return std::nullopt;
     for (auto at = addresses->rbegin(); at != addresses->rend(); ++at) {
@@ -260,7 +262,7 @@ std::optional<entity_standing> privacy_facts::standing_of_team(const std::string
     return std::nullopt;
   TeamDetails team;
   if (*last > 0) {
-    auto state = read_state_of<actors::TeamState>(from_, address);
+    auto state = nodes::read_state_of<actors::TeamState>(from_, address);
     if (!state)
       return std::nullopt;
     team = state->details();
@@ -305,7 +307,7 @@ std::optional<entity_standing> privacy_facts::standing_of(const std::string& add
 std::shared_ptr<const player_careers> privacy_facts::with_merges(const std::string& pyramid,
                                                                  const actors::PeopleState& people,
                                                                  player_careers careers) {
-  const auto teams = addresses_with(from_, "team/" + pyramid + '/');
+  const auto teams = nodes::addresses_with(from_, "team/" + pyramid + '/');
   if (!teams)
     return nullptr;
   for (const auto& person : people.links().people()) {
@@ -364,7 +366,7 @@ std::optional<actors::TeamManagerState> privacy_facts::team_manager_of(const std
     return std::nullopt;
   if (from_.last_position(address) == 0U)
     return actors::TeamManagerState{};
-  auto state = read_state_of<actors::TeamManagerState>(from_, address);
+  auto state = nodes::read_state_of<actors::TeamManagerState>(from_, address);
   return state ? std::optional{std::move(*state)} : std::nullopt;
 }
 
@@ -417,7 +419,7 @@ std::optional<std::shared_ptr<const known_children>> privacy_facts::children_of(
 
 std::optional<bool> privacy_facts::chose_names_earlier(const std::string& address) {
   const auto has_chosen = summarise<bool>(address, [](const Record& record, bool& out) {
-    for (const auto& event : events_in<actors::SiteEvent>(record))
+    for (const auto& event : nodes::events_in<actors::SiteEvent>(record))
       if (const auto& x = event.changed(); x.has_people() || x.has_youth_names())
         out = !x.has_youth_names() && x.people() != NO_NAMES;
   });
@@ -440,4 +442,4 @@ std::optional<session_history> privacy_facts::sessions_of(const std::string& add
   return found ? std::optional{found->history} : std::nullopt;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

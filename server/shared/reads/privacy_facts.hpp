@@ -16,7 +16,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Transferred players of one pyramid. With more, hidden names are hidden at every club.
 inline constexpr std::size_t max_careers = 65'536;
@@ -75,7 +75,7 @@ public:
   using stream_check = std::function<bool(const std::string&)>;
 
   privacy_facts(
-    const storage::store& from, stream_summaries& summaries,
+    const storage::store& from, nodes::stream_summaries& summaries,
     stream_check prepare = [](const std::string&) { return true; })
     : from_{from},
       summaries_{summaries},
@@ -142,8 +142,8 @@ private:
   std::optional<season_status> status_of(const std::string& key, bool is_pyramid);
 
   const storage::store& from_;
-  stream_summaries& summaries_;
+  nodes::stream_summaries& summaries_;
   stream_check prepare_;
 };
 
-} // namespace touchline::nodes
+} // namespace touchline::server

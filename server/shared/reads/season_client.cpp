@@ -7,7 +7,7 @@
 #include <string_view>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -27,7 +27,7 @@ std::string command_id(const std::string& scope, uint32_t number,
   return id;
 }
 
-season_client::season_client(league_access& access, const actors::client_options& options)
+season_client::season_client(nodes::league_access& access, const actors::client_options& options)
   : access_{access},
     client_{access.system(), access.routes(), actors::system_clock(), options} {
   client_.speak_for({{}, 0, std::string{nodes::command_line_origin}});
@@ -78,4 +78,4 @@ tl::unexpected<refusal> season_client::why_unsettled() const {
                                       {{"seconds", rest_deadline_ms / 1000}})}};
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

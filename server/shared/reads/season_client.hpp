@@ -17,7 +17,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The id of a command: `scope/NAME/HASH`. The same message in the same scope, such as a season,
 /// has the same id in every run.
@@ -40,7 +40,7 @@ tl::expected<Reply, refusal> parse_reply(const answer& reply) {
 /// is being sent: later calls of `send` do nothing until `finish` has told it.
 class season_client {
 public:
-  explicit season_client(league_access& access, const actors::client_options& options = {});
+  explicit season_client(nodes::league_access& access, const actors::client_options& options = {});
 
   /// Records say from now on that this one sent what follows.
   void speak_for(origin who) { client_.speak_for(std::move(who)); }
@@ -127,10 +127,10 @@ public:
 private:
   tl::unexpected<refusal> why_unsettled() const;
 
-  league_access& access_;
+  nodes::league_access& access_;
   actors::client client_;
   std::optional<refusal> failed_;
   uint64_t reads_ = 0;
 };
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The team that the player would leave. Empty if it is outside the league.
 inline const std::string& selling_team(const TransferProposal& offer) {
@@ -25,4 +25,4 @@ inline uint32_t matches_to_miss(const Desk& desk, const TransferProposal& offer)
   return most;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

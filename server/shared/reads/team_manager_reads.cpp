@@ -8,32 +8,32 @@
 #include "nodes/records/stored_state.hpp"
 #include "server/shared/formats/schedule_phrases.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
-tl::expected<actors::TeamManagerState, refusal> stored_team_manager(league_access& access,
+tl::expected<actors::TeamManagerState, refusal> stored_team_manager(nodes::league_access& access,
                                                                     const std::string& pyramid) {
   const auto address = "team-manager/" + pyramid;
   if (const auto written = front::wait_for_records(access, address); !written)
     return tl::unexpected{written.error()};
-  auto state = read_state_of<actors::TeamManagerState>(access.store(), address);
+  auto state = nodes::read_state_of<actors::TeamManagerState>(access.store(), address);
   if (!state)
     return refuse(UNAVAILABLE, league_unreadable());
   return std::move(*state);
 }
 
 /// Only a node's own router knows the revision.
-tl::expected<uint32_t, refusal> revision_of_cluster(league_access& access) {
-  auto* connected = dynamic_cast<cluster_access*>(&access);
+tl::expected<uint32_t, refusal> revision_of_cluster(nodes::league_access& access) {
+  auto* connected = dynamic_cast<nodes::cluster_access*>(&access);
   if (!connected)
     return access.routes().revisions().application;
-  return read_map(*connected).map(cluster::finished_revision);
+  return nodes::read_map(*connected).map(cluster::finished_revision);
 }
 
 } // namespace
 
-tl::expected<LeagueSize, refusal> stored_league_size(league_access& access,
+tl::expected<LeagueSize, refusal> stored_league_size(nodes::league_access& access,
                                                      const LeagueSizeGet& question) {
   const auto state = stored_team_manager(access, question.league());
   if (!state)
@@ -46,11 +46,11 @@ tl::expected<LeagueSize, refusal> stored_league_size(league_access& access,
   return actors::league_size(*state, question, actors::team_limit(head));
 }
 
-tl::expected<Neighbours, refusal> stored_neighbours(league_access& access,
+tl::expected<Neighbours, refusal> stored_neighbours(nodes::league_access& access,
                                                     const NeighbourList& question) {
   return stored_team_manager(access, question.league()).map([&question](const auto& state) {
     return actors::league_neighbours(state, question);
   });
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -6,14 +6,14 @@
 #include "messages/league/administration/league_size.hpp"
 #include "nodes/access/league_access.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The answer to league.size, from the store.
-tl::expected<LeagueSize, refusal> stored_league_size(league_access& access,
+tl::expected<LeagueSize, refusal> stored_league_size(nodes::league_access& access,
                                                      const LeagueSizeGet& question);
 
 /// The answer to league.neighbours, from the store.
-tl::expected<Neighbours, refusal> stored_neighbours(league_access& access,
+tl::expected<Neighbours, refusal> stored_neighbours(nodes::league_access& access,
                                                     const NeighbourList& question);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

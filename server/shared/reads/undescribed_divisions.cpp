@@ -4,12 +4,12 @@
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/pyramid.hpp"
 #include "nodes/front/client/written_records.hpp"
-#include "server/shared/reads/known_seasons.hpp"
 #include "server/shared/formats/schedule_phrases.hpp"
+#include "server/shared/reads/known_seasons.hpp"
 
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -26,7 +26,7 @@ std::vector<std::string> agreed_tenants(optional_reads& reads, const League& lea
 
 } // namespace
 
-tl::expected<std::vector<std::string>, refusal> stored_competitions(league_access& access,
+tl::expected<std::vector<std::string>, refusal> stored_competitions(nodes::league_access& access,
                                                                     const std::string& pyramid) {
   std::vector<std::string> out{pyramid};
   const auto prefix = std::string{season_kind}.append(pyramid).append(".");
@@ -52,8 +52,8 @@ tl::expected<std::vector<std::string>, refusal> stored_competitions(league_acces
   }
 }
 
-tl::expected<void, refusal> add_undescribed_divisions(league_access& access, optional_reads& reads,
-                                                      League& described,
+tl::expected<void, refusal> add_undescribed_divisions(nodes::league_access& access,
+                                                      optional_reads& reads, League& described,
                                                       const std::vector<std::string>* only) {
   const auto listed = actors::listed_keys(described);
   std::vector<actors::undescribed_division> found;
@@ -82,4 +82,4 @@ tl::expected<void, refusal> add_undescribed_divisions(league_access& access, opt
   return {};
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -22,7 +22,7 @@ constexpr cup_choices<TieFormat> cup_tie_names{
 
 /// The first choice is the default.
 template <class Value>
-Value read_cup_choice(settings_section& from, const std::string& key,
+Value read_cup_choice(nodes::settings_section& from, const std::string& key,
                       const cup_choices<Value>& choices) {
   const auto text = from.text_or(key, std::string{choices.front().first});
   std::string names;
@@ -35,7 +35,8 @@ Value read_cup_choice(settings_section& from, const std::string& key,
   return choices.front().second;
 }
 
-std::vector<cup_entry> read_cup_entries(settings_section& from, const PyramidCreate& pyramid) {
+std::vector<cup_entry> read_cup_entries(nodes::settings_section& from,
+                                        const PyramidCreate& pyramid) {
   constexpr auto last_round = static_cast<int64_t>(cups::max_cup_rounds);
   std::vector<cup_entry> out;
   for (auto& x : from.sections("entries")) {
@@ -84,7 +85,7 @@ tl::expected<size_t, std::string> count_cup_rounds(const cup_configuration& cup,
   return planned->rounds.size();
 }
 
-cup_configuration read_cup_section(settings_section from, const PyramidCreate& pyramid) {
+cup_configuration read_cup_section(nodes::settings_section from, const PyramidCreate& pyramid) {
   auto out = default_cup(pyramid);
   out.name = from.text_or("name", out.name);
   if (check_name("The name", out.name))
@@ -105,4 +106,4 @@ cup_configuration read_cup_section(settings_section from, const PyramidCreate& p
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

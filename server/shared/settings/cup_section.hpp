@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The round in which a tier's teams enter. Both count from 0.
 struct cup_entry {
@@ -37,6 +37,6 @@ tl::expected<size_t, std::string> count_cup_rounds(const cup_configuration& cup,
                                                    const PyramidCreate& pyramid);
 
 /// Keys that are missing keep the values of `default_cup`. The file keeps the mistakes.
-cup_configuration read_cup_section(settings_section from, const PyramidCreate& pyramid);
+cup_configuration read_cup_section(nodes::settings_section from, const PyramidCreate& pyramid);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -2,18 +2,18 @@
 
 #include "nodes/configuration/settings_section.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
-void read_sign_up_rates(settings_section from, sign_up_rates& out) {
+void read_sign_up_rates(nodes::settings_section from, sign_up_rates& out) {
   from.optional_number("per-ip-address", 1, 10'000, out.per_ip_address);
   from.optional_number("per-recipient", 1, 10'000, out.per_recipient);
   from.optional_number("total", 1, 10'000, out.total);
   from.refuse_others();
 }
 
-void read_unused_leagues(settings_section from, hosting_settings& out) {
+void read_unused_leagues(nodes::settings_section from, hosting_settings& out) {
   constexpr auto year_ms = 365 * hosting_settings::day_ms;
   from.optional_time("warn-after", 0, year_ms, out.warn_unused_ms);
   from.optional_time("delete-after", 1'000, year_ms, out.delete_unused_ms);
@@ -24,12 +24,13 @@ void read_unused_leagues(settings_section from, hosting_settings& out) {
 }
 
 /// Any league's administrator can post to any path on a listed host.
-void check_shared_webhooks(settings_section& from, settings_file& file, bool is_open) {
+void check_shared_webhooks(nodes::settings_section& from, nodes::settings_file& file,
+                           bool is_open) {
   bool is_accepted = false;
   from.optional_flag("share-webhook-hosts", is_accepted);
   if (!is_open || is_accepted)
     return;
-  auto webhooks = settings_section::of_file(file, "front").optional_section("webhooks");
+  auto webhooks = nodes::settings_section::of_file(file, "front").optional_section("webhooks");
   if (!webhooks.texts_or("hosts", {}).empty())
     from.refuse("sign-up",
                 "would let anyone post to the hosts in front.webhooks.hosts. Remove them, or set "
@@ -38,8 +39,8 @@ void check_shared_webhooks(settings_section& from, settings_file& file, bool is_
 
 } // namespace
 
-hosting_settings read_hosting(settings_file& file) {
-  auto from = settings_section::of_file(file, "hosting");
+hosting_settings read_hosting(nodes::settings_file& file) {
+  auto from = nodes::settings_section::of_file(file, "hosting");
   hosting_settings out;
   out.is_present = file.settings().contains("hosting");
   from.optional_flag("sign-up", out.sign_up);
@@ -56,4 +57,4 @@ hosting_settings read_hosting(settings_file& file) {
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -6,7 +6,7 @@
 
 #include <cstdint>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Confirmation emails that one gateway accepts in an hour.
 struct sign_up_rates {
@@ -37,6 +37,6 @@ struct hosting_settings {
 };
 
 /// Reads the section. The file records the mistakes.
-hosting_settings read_hosting(settings_file& file);
+hosting_settings read_hosting(nodes::settings_file& file);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

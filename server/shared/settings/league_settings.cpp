@@ -8,12 +8,12 @@
 
 #include <limits>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
 /// All of them together replace the default.
-void read_rules(settings_section from, LeagueRules& out) {
+void read_rules(nodes::settings_section from, LeagueRules& out) {
   out.Clear();
   auto most = static_cast<int64_t>(actors::max_squad);
   out.set_squad_max(static_cast<uint32_t>(from.number("squad-max", 1, most)));
@@ -22,7 +22,7 @@ void read_rules(settings_section from, LeagueRules& out) {
   from.refuse_others();
 }
 
-void read_deals(settings_section& from, std::vector<sponsor_deal>& out) {
+void read_deals(nodes::settings_section& from, std::vector<sponsor_deal>& out) {
   auto deals = from.sections("sponsors");
   if (from.has("sponsors"))
     out.clear();
@@ -37,7 +37,7 @@ void read_deals(settings_section& from, std::vector<sponsor_deal>& out) {
   }
 }
 
-section_summary summary_of(const PyramidCreate& pyramid) {
+nodes::section_summary summary_of(const PyramidCreate& pyramid) {
   const auto tiers = pyramid.tiers_size();
   int teams = 0;
   for (auto& tier : pyramid.tiers())
@@ -50,7 +50,7 @@ section_summary summary_of(const PyramidCreate& pyramid) {
 
 } // namespace
 
-league_settings read_league_settings(settings_file& file, settings_section& node) {
+league_settings read_league_settings(nodes::settings_file& file, nodes::settings_section& node) {
   league_settings out;
   node.optional_path("season", out.season);
   auto rules = node.optional_section("league-rules");
@@ -63,8 +63,8 @@ league_settings read_league_settings(settings_file& file, settings_section& node
   return out;
 }
 
-std::vector<section_summary> check_league_settings(settings_file& file,
-                                                   const configuration& config) {
+std::vector<nodes::section_summary> check_league_settings(nodes::settings_file& file,
+                                                          const nodes::configuration& config) {
   if (config.cluster && league_settings_of(config).mail && !file.settings().contains("front"))
     file.add("mail.address",
              "Links in emails will not work, because a cluster serves HTTP only if its "
@@ -93,7 +93,7 @@ LeagueRules default_rules() {
   return rules;
 }
 
-const league_settings& league_settings_of(const configuration& config) {
+const league_settings& league_settings_of(const nodes::configuration& config) {
   return league_settings_in(config.application);
 }
 
@@ -103,4 +103,4 @@ const league_settings& league_settings_in(const std::any& application_settings) 
   return read ? *read : defaults;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

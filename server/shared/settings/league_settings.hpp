@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// A deal that a replayed or simulated season begins with.
 struct sponsor_deal {
@@ -46,14 +46,14 @@ struct league_settings {
 };
 
 /// The league's settings in a configuration, or the defaults if it was not read from a file.
-const league_settings& league_settings_of(const configuration& config);
+const league_settings& league_settings_of(const nodes::configuration& config);
 
 /// The same for a gateway, from `front_configuration::application`.
 const league_settings& league_settings_in(const std::any& application_settings);
 
 /// See `program_extension::read_settings` and `check_settings`.
-league_settings read_league_settings(settings_file& file, settings_section& node);
-std::vector<section_summary> check_league_settings(settings_file& file,
-                                                   const configuration& config);
+league_settings read_league_settings(nodes::settings_file& file, nodes::settings_section& node);
+std::vector<nodes::section_summary> check_league_settings(nodes::settings_file& file,
+                                                          const nodes::configuration& config);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

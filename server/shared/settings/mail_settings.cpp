@@ -11,11 +11,11 @@
 #include <fstream>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
-void read_encryption(settings_section& from, mail_settings& out) {
+void read_encryption(nodes::settings_section& from, mail_settings& out) {
   constexpr std::array known{std::pair{"starttls", mail_encryption::starttls},
                              std::pair{"tls", mail_encryption::tls},
                              std::pair{"none", mail_encryption::none}};
@@ -40,7 +40,7 @@ bool is_address_of_front(const std::string& text) {
             });
 }
 
-void read_sender(settings_section& from, mail_settings& out) {
+void read_sender(nodes::settings_section& from, mail_settings& out) {
   out.from = tidy_mail_address(from.text("from"));
   if (auto wrong = check_mail_address(out.from); wrong && !from.refused("from"))
     from.refuse("from", "must be the sender's email address, such as league@example.org");
@@ -61,7 +61,7 @@ void read_sender(settings_section& from, mail_settings& out) {
                            "\"https://league.example.org\". It is used for links in emails");
 }
 
-void read_user(settings_section& from, mail_settings& out) {
+void read_user(nodes::settings_section& from, mail_settings& out) {
   out.user = from.text_or("user", "");
   from.optional_path("password-file", out.password_file);
   if (out.user.empty() != out.password_file.empty())
@@ -71,12 +71,13 @@ void read_user(settings_section& from, mail_settings& out) {
     from.refuse("password-file", "is " + out.password_file.string()
                                    + ", which cannot be read or has an empty first line. The file "
                                      "must contain only the password");
-  if (!out.user.empty() && out.encryption == mail_encryption::none && !is_loopback(out.server))
+  if (!out.user.empty() && out.encryption == mail_encryption::none
+      && !nodes::is_loopback(out.server))
     from.refuse(
       "tls", "is \"none\", so the password would be sent unencrypted. Use \"starttls\" or \"tls\"");
 }
 
-void read_alerts(settings_section& parent, mail_settings& out) {
+void read_alerts(nodes::settings_section& parent, mail_settings& out) {
   constexpr int64_t hour_ms = 3'600'000;
   auto from = parent.optional_section("alerts");
   if (!parent.has("alerts"))
@@ -92,13 +93,13 @@ void read_alerts(settings_section& parent, mail_settings& out) {
 
 } // namespace
 
-std::optional<mail_settings> read_mail(settings_file& file) {
+std::optional<mail_settings> read_mail(nodes::settings_file& file) {
   if (!file.settings().contains("mail"))
     return std::nullopt;
-  auto from = settings_section::of_file(file, "mail");
+  auto from = nodes::settings_section::of_file(file, "mail");
   mail_settings out;
   out.server = from.text("server");
-  if (!is_host(out.server) && !from.refused("server"))
+  if (!nodes::is_host(out.server) && !from.refused("server"))
     from.refuse("server", "must be the mail server's host name or IP address, without a port");
   read_encryption(from, out);
   if (out.encryption == mail_encryption::tls)
@@ -126,9 +127,9 @@ std::optional<std::string> read_mail_password(const std::filesystem::path& file)
   std::string out(max_password_file_bytes, '\0');
   out.resize(static_cast<size_t>(in.read(out.data(), max_password_file_bytes).gcount()));
   // A password in an older encoding is sent as it is.
-  out = decode_secret(out).value_or(out);
+  out = nodes::decode_secret(out).value_or(out);
   out.resize(std::min(out.size(), out.find_first_of("\r\n")));
   return out.empty() ? std::nullopt : std::optional{out};
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// How the connection to a mail server is encrypted.
 enum class mail_encryption {
@@ -61,9 +61,9 @@ struct mail_settings {
 
 /// Reads the section `mail`; mistakes are kept by the file, also a password that cannot be read.
 /// Nothing without a section: then no mail is sent, and nothing of it is offered.
-std::optional<mail_settings> read_mail(settings_file& file);
+std::optional<mail_settings> read_mail(nodes::settings_file& file);
 
 /// The first line of the file with the password; nothing when there is none.
 std::optional<std::string> read_mail_password(const std::filesystem::path& file);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

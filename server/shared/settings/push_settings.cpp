@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -30,8 +30,8 @@ std::optional<front::webhook_url> push_settings::allowed_url(std::string_view en
   return url && (is_browser_push_service(*url) || hosts.allows(*url)) ? url : std::nullopt;
 }
 
-push_settings read_push(settings_file& file) {
-  auto from = settings_section::of_file(file, "push");
+push_settings read_push(nodes::settings_file& file) {
+  auto from = nodes::settings_section::of_file(file, "push");
   push_settings out;
   from.optional_flag("enabled", out.enabled);
   for (const auto& text : from.texts_or("hosts", {}))
@@ -47,4 +47,4 @@ push_settings read_push(settings_file& file) {
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

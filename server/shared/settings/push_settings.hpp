@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 struct push_settings {
   bool enabled = true;
@@ -21,6 +21,6 @@ struct push_settings {
   std::optional<front::webhook_url> allowed_url(std::string_view endpoint) const;
 };
 
-push_settings read_push(settings_file& file);
+push_settings read_push(nodes::settings_file& file);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

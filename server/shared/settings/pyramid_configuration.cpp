@@ -12,7 +12,7 @@
 #include <algorithm>
 #include <limits>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -23,20 +23,20 @@ std::string without_stop(const std::string& sentence) {
   return sentence.substr(0, sentence.find_last_not_of('.') + 1);
 }
 
-std::string currency(settings_section& from) {
+std::string currency(nodes::settings_section& from) {
   auto text = from.text("currency");
   if (text.size() != 3 || !std::ranges::all_of(text, [](char c) { return c >= 'A' && c <= 'Z'; }))
     from.refuse("currency", "must be a three-letter ISO 4217 code in capitals, such as \"GBP\"");
   return text;
 }
 
-void read_capital(settings_section from, Money& out) {
+void read_capital(nodes::settings_section from, Money& out) {
   out.set_minor_units(from.number("amount", 0, max_capital));
   out.set_currency(currency(from));
   from.refuse_others();
 }
 
-void read_squad(settings_section from, LeagueRules& out) {
+void read_squad(nodes::settings_section from, LeagueRules& out) {
   constexpr auto least = static_cast<int64_t>(league::max_living_squad);
   out.set_squad_min(static_cast<uint32_t>(from.number("min", 0, max_squad_min)));
   out.set_squad_max(static_cast<uint32_t>(from.number("max", least, max_squad_max)));
@@ -45,7 +45,7 @@ void read_squad(settings_section from, LeagueRules& out) {
 
 // -- tiers ----------------------------------------------------------------------------------------
 
-void add_team(settings_section& from, const std::string& name, PyramidTier& out) {
+void add_team(nodes::settings_section& from, const std::string& name, PyramidTier& out) {
   auto& team = *out.add_teams();
   team.set_name(name);
   if (auto wrong = check_name("The team's name", name)) {
@@ -59,7 +59,7 @@ void add_team(settings_section& from, const std::string& name, PyramidTier& out)
                            + std::to_string(league::max_living_team_key) + " characters");
 }
 
-void read_tiers(settings_section& from, PyramidCreate& out) {
+void read_tiers(nodes::settings_section& from, PyramidCreate& out) {
   constexpr auto most_teams = static_cast<int64_t>(league::max_teams);
   auto tiers = from.sections("tiers");
   if (tiers.empty())
@@ -90,7 +90,7 @@ std::pair<std::string, std::string> find_team(const PyramidCreate& pyramid,
 
 /// Whom a deal is with: a league of the pyramid by its key, or a team by its name. They are not
 /// looked for in a pyramid that has mistakes.
-void read_partner(settings_section& from, const PyramidCreate& pyramid, bool sound,
+void read_partner(nodes::settings_section& from, const PyramidCreate& pyramid, bool sound,
                   SponsorCreate& out) {
   auto league = from.text_or("league", "");
   auto team = from.text_or("team", "");
@@ -114,7 +114,8 @@ void read_partner(settings_section& from, const PyramidCreate& pyramid, bool sou
   }
 }
 
-SponsorCreate read_sponsor(settings_section& from, const PyramidCreate& pyramid, bool sound) {
+SponsorCreate read_sponsor(nodes::settings_section& from, const PyramidCreate& pyramid,
+                           bool sound) {
   SponsorCreate out;
   out.set_sponsor(from.text("key"));
   out.set_name(from.text("name"));
@@ -136,7 +137,7 @@ SponsorCreate read_sponsor(settings_section& from, const PyramidCreate& pyramid,
 
 /// Reads the deals and, as long as there is no mistake in the pyramid (`sound`) and in them, tries
 /// them out on a sponsor manager that has nothing yet.
-void read_sponsors(settings_section& from, const settings_file& file, bool sound,
+void read_sponsors(nodes::settings_section& from, const nodes::settings_file& file, bool sound,
                    pyramid_configuration& out) {
   actors::sponsor_manager::state trial;
   auto before = file.refused();
@@ -156,7 +157,7 @@ void read_sponsors(settings_section& from, const settings_file& file, bool sound
 
 // -- the whole ------------------------------------------------------------------------------------
 
-pyramid_configuration read_section(settings_section from, settings_file& file) {
+pyramid_configuration read_section(nodes::settings_section from, nodes::settings_file& file) {
   pyramid_configuration out;
   auto& pyramid = out.pyramid;
   auto before = file.refused();
@@ -188,14 +189,14 @@ pyramid_configuration read_section(settings_section from, settings_file& file) {
 
 } // namespace
 
-pyramid_configuration read_pyramid(settings_file& file) {
-  return read_section(settings_section::of_file(file, "pyramid"), file);
+pyramid_configuration read_pyramid(nodes::settings_file& file) {
+  return read_section(nodes::settings_section::of_file(file, "pyramid"), file);
 }
 
 tl::expected<pyramid_configuration, std::string> read_pyramid(const std::filesystem::path& path) {
-  auto file = settings_file::read(path);
+  auto file = nodes::settings_file::read(path);
   if (!file)
-    return tl::unexpected{problem_in(path, file.error())};
+    return tl::unexpected{nodes::problem_in(path, file.error())};
   if (!file->settings().contains("pyramid"))
     file->refuse_sentence(
       "", "The file has no pyramid { ... } section. See config/england.conf for an example.");
@@ -211,4 +212,4 @@ tl::expected<void, std::string> add_default_cup(pyramid_configuration& config) {
   return count_cup_rounds(*config.cup, config.pyramid).map([](size_t) {});
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -18,7 +18,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Bounds of a configured pyramid, beside those of pyramid.create.
 inline constexpr int64_t max_capital = 1'000'000'000'000'000;
@@ -43,7 +43,7 @@ struct pyramid_configuration {
 };
 
 /// Reads the section `pyramid`; what is wrong with it is kept by the file.
-pyramid_configuration read_pyramid(settings_file& file);
+pyramid_configuration read_pyramid(nodes::settings_file& file);
 
 /// Reads the section `pyramid` of a configuration file; other sections are for
 /// `read_configuration`. One sentence for the first mistake: no such file, not the syntax, no such
@@ -54,4 +54,4 @@ tl::expected<pyramid_configuration, std::string> read_pyramid(const std::filesys
 /// Gives a pyramid the default cup, unless it has one. A sentence if that cup cannot be played.
 tl::expected<void, std::string> add_default_cup(pyramid_configuration& config);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -1,8 +1,8 @@
 #include "server/shared/settings/quota_settings.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
-LeagueQuotas read_quotas(settings_section from) {
+LeagueQuotas read_quotas(nodes::settings_section from) {
   LeagueQuotas out;
   const auto read = [&](const char* key, void (LeagueQuotas::*set)(uint32_t)) {
     if (const auto value = from.number_or(key, 0, UINT32_MAX, 0); from.has(key))
@@ -18,4 +18,4 @@ LeagueQuotas read_quotas(settings_section from) {
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

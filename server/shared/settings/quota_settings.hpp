@@ -4,9 +4,9 @@
 #include "messages/league/administration/hosting.hpp"
 #include "nodes/configuration/settings_section.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// A field is set only if the section has its key.
-LeagueQuotas read_quotas(settings_section from);
+LeagueQuotas read_quotas(nodes::settings_section from);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -3,9 +3,9 @@
 #include "actors/league/calendar.hpp"
 #include "messages/runtime/text.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
-std::string day_of_year(settings_section& from, const std::string& key) {
+std::string day_of_year(nodes::settings_section& from, const std::string& key) {
   auto text = from.text(key);
   if (!actors::parse_month_day(text))
     from.refuse(key, R"(must be a date that occurs every year, written as "MM-DD", not ")"
@@ -13,7 +13,7 @@ std::string day_of_year(settings_section& from, const std::string& key) {
   return text;
 }
 
-void read_windows(settings_section& from, LeagueRules& out) {
+void read_windows(nodes::settings_section& from, LeagueRules& out) {
   auto windows = from.sections("windows");
   if (windows.size() > max_configured_windows)
     from.refuse("windows", "must list at most " + std::to_string(max_configured_windows)
@@ -29,4 +29,4 @@ void read_windows(settings_section& from, LeagueRules& out) {
   }
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

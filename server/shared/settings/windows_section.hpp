@@ -7,15 +7,15 @@
 #include <cstddef>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Transfer windows that a configuration may set.
 inline constexpr size_t max_configured_windows = 8;
 
 /// A day of every year, "MM-DD".
-std::string day_of_year(settings_section& from, const std::string& key);
+std::string day_of_year(nodes::settings_section& from, const std::string& key);
 
 /// The list `windows` of a section, each with name, from and to.
-void read_windows(settings_section& from, LeagueRules& out);
+void read_windows(nodes::settings_section& from, LeagueRules& out);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -5,7 +5,7 @@
 #include "actors/league/entries/entry_workflow.hpp"
 #include "actors/league/entries/erased_applicant.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -72,4 +72,4 @@ tl::expected<std::vector<EntryForm>, refusal> read_entry_forms(view_reader& view
   return forms;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

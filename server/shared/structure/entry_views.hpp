@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// By number.
 inline constexpr view<EntryForm> entry_form_view{"entry-forms", league_group};
@@ -49,4 +49,4 @@ inline bool is_public_form(const EntryForm& form) {
   return form.open() && form.terms().kind() != EntryTerms::RENEWAL;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <set>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 tl::expected<stored_league, refusal> read_stored_league(view_reader& views,
                                                         const std::string& pyramid) {
@@ -96,4 +96,4 @@ tl::expected<league_structure, refusal> read_joined_structure(view_reader& views
   return read_structure(views, own->league.joined_to());
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

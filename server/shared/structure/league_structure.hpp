@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// A division or cup that has a season.
 struct stored_competition {
@@ -55,4 +55,4 @@ tl::expected<league_structure, refusal> read_structure(view_reader& views,
 tl::expected<league_structure, refusal> read_joined_structure(view_reader& views,
                                                               const std::string& pyramid);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

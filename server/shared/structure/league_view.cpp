@@ -8,7 +8,7 @@
 #include "messages/league/administration/hosting.hpp"
 #include "messages/league/pyramid.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -122,4 +122,4 @@ void add_league_view(application& app) {
            {.changed_by = changes_league_season_rows});
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

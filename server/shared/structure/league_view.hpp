@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The league's key in the key of one of its entities: "en" in "en.1/2026".
 std::string_view league_group(std::string_view key);
@@ -19,4 +19,4 @@ std::string searchable_words(std::string_view name);
 
 void add_league_view(application& app);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -6,7 +6,7 @@
 #include "actors/league/team_manager/youth_teams.hpp"
 #include "server/shared/structure/league_view.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -87,4 +87,4 @@ publication publication_of(const RulesRow& all, bool chose_names_earlier) {
   return out;
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -6,7 +6,7 @@
 #include "server/shared/structure/rules_rows.pb.h"
 #include "touchline/view.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 void add_rules_view(application& app);
 
@@ -16,4 +16,4 @@ tl::expected<RulesRow, refusal> read_league_rules(view_reader& views, const std:
 /// The rules for the league as a whole. See `privacy_facts::chose_names_earlier`.
 publication publication_of(const RulesRow& all, bool chose_names_earlier);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

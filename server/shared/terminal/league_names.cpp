@@ -4,7 +4,7 @@
 #include "messages/league/pyramid.hpp"
 #include "server/shared/reads/known_seasons.hpp"
 
-namespace touchline::shell {
+namespace touchline::server {
 
 namespace {
 
@@ -19,9 +19,9 @@ std::string part_of(const std::string& address, size_t place) {
   return address.substr(begin, address.find('/', begin) - begin);
 }
 
-tl::expected<std::vector<std::string>, std::string> seasons_in(const session& with,
+tl::expected<std::vector<std::string>, std::string> seasons_in(const shell::session& with,
                                                                const std::string& league) {
-  auto found = nodes::seasons_of(with.store(), league, max_names);
+  auto found = seasons_of(with.store(), league, shell::max_names);
   if (!found)
     return tl::unexpected{with.explain(found.error())};
   return *found;
@@ -29,7 +29,7 @@ tl::expected<std::vector<std::string>, std::string> seasons_in(const session& wi
 
 } // namespace
 
-tl::expected<std::vector<std::string>, std::string> known_leagues(const session& with,
+tl::expected<std::vector<std::string>, std::string> known_leagues(const shell::session& with,
                                                                   const std::string& prefix,
                                                                   size_t limit) {
   const std::string kind = "fixture-manager/";
@@ -52,7 +52,7 @@ tl::expected<std::vector<std::string>, std::string> known_leagues(const session&
   return out;
 }
 
-tl::expected<std::string, std::string> season_of(session& with, const std::string& league,
+tl::expected<std::string, std::string> season_of(shell::session& with, const std::string& league,
                                                  const std::string& named) {
   if (!named.empty())
     return named;
@@ -73,19 +73,19 @@ tl::expected<std::string, std::string> season_of(session& with, const std::strin
                         + ". List the divisions with `leagues`."};
 }
 
-std::vector<std::string> league_names(const session& with, word_kind kind,
+std::vector<std::string> league_names(const shell::session& with, shell::word_kind kind,
                                       const std::string& prefix, const std::string& league) {
   std::vector<std::string> out;
   if (kind == league_word || kind == other_league_word)
-    return known_leagues(with, prefix, max_names).value_or(out);
+    return known_leagues(with, prefix, shell::max_names).value_or(out);
   if (league.empty())
     return out;
   if (kind == season_word)
     return seasons_in(with, league).value_or(out);
   const auto teams = "team/" + std::string{pyramid_of(league)} + '/' + prefix;
-  for (const auto& address : with.addresses(teams, {}, max_names).value_or(out))
+  for (const auto& address : with.addresses(teams, {}, shell::max_names).value_or(out))
     out.push_back(part_of(address, 2));
   return out;
 }
 
-} // namespace touchline::shell
+} // namespace touchline::server

@@ -3,25 +3,25 @@
 
 #include "nodes/shell/session.hpp"
 
-namespace touchline::shell {
+namespace touchline::server {
 
 /// The league of a line, which limits the seasons and teams that are offered.
-inline constexpr word_kind league_word = word_kind::scope;
-inline constexpr word_kind other_league_word = application_word(1);
-inline constexpr word_kind season_word = application_word(2);
-inline constexpr word_kind team_word = application_word(3);
+inline constexpr shell::word_kind league_word = shell::word_kind::scope;
+inline constexpr shell::word_kind other_league_word = shell::application_word(1);
+inline constexpr shell::word_kind season_word = shell::application_word(2);
+inline constexpr shell::word_kind team_word = shell::application_word(3);
 
 /// The divisions and cups that have a season, and whose keys start with `prefix`.
-tl::expected<std::vector<std::string>, std::string> known_leagues(const session& with,
+tl::expected<std::vector<std::string>, std::string> known_leagues(const shell::session& with,
                                                                   const std::string& prefix = {},
                                                                   size_t limit = SIZE_MAX);
 
 /// The season that was named, or else the league's current or last one.
-tl::expected<std::string, std::string> season_of(session& with, const std::string& league,
+tl::expected<std::string, std::string> season_of(shell::session& with, const std::string& league,
                                                  const std::string& named);
 
 /// Names of one of the kinds above. Empty if the cluster does not answer.
-std::vector<std::string> league_names(const session& with, word_kind kind,
+std::vector<std::string> league_names(const shell::session& with, shell::word_kind kind,
                                       const std::string& prefix, const std::string& league);
 
 /// A message with its fields `league` and `season` set.
@@ -35,10 +35,10 @@ Message about_season(const std::string& league, const std::string& season) {
 
 /// Reads the season that a command's first two arguments name.
 template <class Reply, class Message>
-tl::expected<Reply, std::string> read_season(session& with, const invocation& how) {
+tl::expected<Reply, std::string> read_season(shell::session& with, const shell::invocation& how) {
   return season_of(with, how.argument(0), how.argument(1)).and_then([&](const std::string& season) {
     return with.read<Reply>(about_season<Message>(how.argument(0), season));
   });
 }
 
-} // namespace touchline::shell
+} // namespace touchline::server

@@ -6,7 +6,7 @@
 #include <chrono>
 #include <thread>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 void pace::begin() noexcept {
   began_ms_ = actors::system_clock().steady_ms();
@@ -24,4 +24,4 @@ void pace::wait(uint32_t played, const std::function<bool()>& stop) {
     std::this_thread::sleep_for(std::chrono::milliseconds{std::min(due_ms - now, step_ms)});
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

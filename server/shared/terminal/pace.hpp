@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <functional>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The range of the option --pace, in matches per second.
 inline constexpr double slowest_pace = 0.001;
@@ -32,4 +32,4 @@ private:
   int64_t began_ms_ = 0;
 };
 
-} // namespace touchline::nodes
+} // namespace touchline::server

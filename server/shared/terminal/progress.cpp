@@ -7,7 +7,7 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -90,4 +90,4 @@ void progress::print_line() {
   std::fprintf(out_, "%s: %u of %u matches played\n", title_.c_str(), done_, total_);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

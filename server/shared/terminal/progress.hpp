@@ -5,7 +5,7 @@
 #include <cstdio>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// Writes progress to a stream. Belongs to one thread.
 class progress {
@@ -38,4 +38,4 @@ private:
   int64_t drawn_ms_ = 0;
 };
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -2,8 +2,8 @@
 #include "nodes/access/league_access.hpp"
 #include "nodes/access/open_access.hpp"
 #include "nodes/telemetry/resident_memory.hpp"
-#include "server/simulation/commands/season_commands.hpp"
 #include "server/shared/terminal/progress.hpp"
+#include "server/simulation/commands/season_commands.hpp"
 #include "server/simulation/pyramid_player.hpp"
 
 #include "actors/runtime/time/clock.hpp"
@@ -15,7 +15,7 @@
 #include <iostream>
 #include <sstream>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -25,7 +25,8 @@ std::string speed(uint32_t seasons, uint32_t matches, int64_t elapsed_ms) {
   std::ostringstream out;
   out << std::fixed << "Matches played in this run      " << matches
       << "\nSeasons per second              " << std::setprecision(2) << seasons / seconds
-      << "\nResident memory                 " << std::setprecision(0) << resident_mib() << " MiB\n";
+      << "\nResident memory                 " << std::setprecision(0) << nodes::resident_mib()
+      << " MiB\n";
   return out.str();
 }
 
@@ -34,24 +35,24 @@ std::string speed(uint32_t seasons, uint32_t matches, int64_t elapsed_ms) {
 int simulate_pyramid(const season_options& options, const pyramid_configuration& config,
                      const simulation& what) {
   if (auto wrong = check_seasons(config, what.seasons))
-    return fail(*wrong);
+    return nodes::fail(*wrong);
   if (auto model = pyramid_model::make(config, what.seed); !model)
-    return fail(model.error());
+    return nodes::fail(model.error());
   auto began_ms = actors::system_clock().steady_ms();
   auto bulk = options;
   bulk.config.writes_in_bulk = true;
-  auto access = open_access(bulk);
+  auto access = nodes::open_access(bulk);
   if (!access)
-    return fail(access.error().text);
+    return nodes::fail(access.error().text);
   progress display{stderr};
   auto played = play_pyramid(**access, config, what, options.pace, display);
   if (!played)
-    return fail(played.error().text);
+    return nodes::fail(played.error().text);
   std::cerr << (*access)->summary()
             << speed(what.seasons, played->played_now,
                      actors::system_clock().steady_ms() - began_ms);
-  std::cerr << compact_after_bulk_writes(**access);
-  return print_result(format_seasons(played->seasons, options.format));
+  std::cerr << nodes::compact_after_bulk_writes(**access);
+  return nodes::print_result(format_seasons(played->seasons, options.format));
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -3,12 +3,12 @@
 #include "nodes/command_line/setup/installed_file.hpp"
 #include "nodes/configuration/settings_file.hpp"
 #include "nodes/front/front_configuration.hpp"
-#include "server/program/league_command_line.hpp"
 #include "server/imports/requests/reading_options.hpp"
-#include "server/simulation/commands/terminal_page.hpp"
+#include "server/program/league_command_line.hpp"
 #include "server/shared/terminal/pace.hpp"
+#include "server/simulation/commands/terminal_page.hpp"
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -26,38 +26,38 @@ void add_pace(CLI::App& command, league_arguments& args) {
 /// The configuration of the current folder; without one that which was installed with the program,
 /// which keeps its data in the current folder.
 void choose_configuration(league_arguments& args) {
-  if (!file_in_environment().empty())
+  if (!nodes::file_in_environment().empty())
     return;
   args.config_file = default_config_file;
   std::error_code none;
-  auto installed = installed_file("default.conf");
+  auto installed = nodes::installed_file("default.conf");
   if (std::filesystem::exists(default_config_file, none) || installed.empty())
     return;
   args.config_file = installed.string();
   if (args.data_directory.empty() && args.connect.empty()
-      && !settings_environment::of_process().find("touchline.data-directory"))
-    args.data_directory = configuration{}.data_directory.string();
+      && !nodes::settings_environment::of_process().find("touchline.data-directory"))
+    args.data_directory = nodes::configuration{}.data_directory.string();
 }
 
 /// On a terminal with the page beside it; the nodes of a cluster have pages of their own.
 int run_as_seen(const season_options& options, const league_arguments& args) {
-  if (options.connect || !front::is_on_terminal())
+  if (options.connect || !is_on_terminal())
     return run_default_node(options, args.fresh);
-  auto page = front::read_terminal_page(args.config_file);
+  auto page = read_terminal_page(args.config_file);
   if (!page)
-    return fail(page.error());
+    return nodes::fail(page.error());
   // Before anything begins a thread.
-  const end_signals signals;
-  return run_default_node(options, args.fresh, front::terminal_page(*page, options, signals));
+  const nodes::end_signals signals;
+  return run_default_node(options, args.fresh, terminal_page(*page, options, signals));
 }
 
-void add_run(CLI::App& app, league_arguments& args, chosen_command& chosen) {
+void add_run(CLI::App& app, league_arguments& args, nodes::chosen_command& chosen) {
   auto* run
     = app.add_subcommand("run", "Play the season named in the configuration and print its table");
   run->footer("In a terminal, this also serves the web page until you press Ctrl-C. An interrupted "
               "season continues when you run the command again, and results that are already "
               "recorded are kept. It never connects to a cluster unless you use --connect.");
-  add_common(*run, args);
+  nodes::add_common(*run, args);
   add_pace(*run, args);
   run
     ->add_flag("--fresh", args.fresh,
@@ -67,13 +67,13 @@ void add_run(CLI::App& app, league_arguments& args, chosen_command& chosen) {
     chosen = [&args] {
       if (args.config_file.empty())
         choose_configuration(args);
-      auto options = resolve(args, cluster_file::settings_only);
+      auto options = nodes::resolve(args, nodes::cluster_file::settings_only);
       return options ? run_as_seen({*options, args.pace}, args) : 1;
     };
   });
 }
 
-void add_replay(CLI::App& season, league_arguments& args, chosen_command& chosen) {
+void add_replay(CLI::App& season, league_arguments& args, nodes::chosen_command& chosen) {
   auto* replay = season.add_subcommand("replay", "Replay a season from a file and print its table");
   replay->footer(
     "Imports the season with the sponsors in the configuration. If the file has unplayed matches, "
@@ -91,12 +91,12 @@ void add_replay(CLI::App& season, league_arguments& args, chosen_command& chosen
   add_deductions(*replay, args);
   replay->add_flag("--points-per-game", args.choice.rules.points_per_game,
                    "Decide an unfinished season on points per game");
-  add_common(*replay, args);
-  add_output(*replay, args);
+  nodes::add_common(*replay, args);
+  nodes::add_output(*replay, args);
   add_pace(*replay, args);
   replay->callback([&args, &chosen] {
     chosen = [&args] {
-      auto options = resolve(args);
+      auto options = nodes::resolve(args);
       return options && parse_deductions(args) && parse_rules(args)
                ? replay_season({*options, args.pace}, args.file, args.choice)
                : 1;
@@ -104,7 +104,7 @@ void add_replay(CLI::App& season, league_arguments& args, chosen_command& chosen
   });
 }
 
-void add_import(CLI::App& season, league_arguments& args, chosen_command& chosen) {
+void add_import(CLI::App& season, league_arguments& args, nodes::chosen_command& chosen) {
   // clang-format takes a variable "import" for a keyword.
   auto* command = season.add_subcommand("import", "Create or update a season from a file");
   command->footer(
@@ -123,11 +123,11 @@ void add_import(CLI::App& season, league_arguments& args, chosen_command& chosen
   add_reading(*command, args);
   add_storing(*command, args);
   allow_rules_file(*command);
-  add_common(*command, args);
-  add_report_output(*command, args);
+  nodes::add_common(*command, args);
+  nodes::add_report_output(*command, args);
   command->callback([&args, &chosen] {
     chosen = [&args] {
-      auto options = resolve(args);
+      auto options = nodes::resolve(args);
       return options && parse_rules(args)
                ? import_season({*options, args.pace}, args.file, args.choice,
                                args.preview || !args.grid.empty(), args.forget, args.grid)
@@ -136,12 +136,12 @@ void add_import(CLI::App& season, league_arguments& args, chosen_command& chosen
   });
 }
 
-void add_undo_import(CLI::App& season, league_arguments& args, chosen_command& chosen) {
+void add_undo_import(CLI::App& season, league_arguments& args, nodes::chosen_command& chosen) {
   auto* command = season.add_subcommand("undo-import", "Undo an import");
   command->add_option("LEAGUE", args.choice.league, "Key of the division")->required();
   command->add_option("SEASON", args.choice.season, "Key of the season")->required();
   command->add_option("IMPORT", args.id, "ID of the import (default: the latest)");
-  on_chosen(*command, args, chosen, [&args](const common_options& options) {
+  nodes::on_chosen(*command, args, chosen, [&args](const nodes::common_options& options) {
     return undo_import(options, args.choice.league, args.choice.season, args.id);
   });
 }
@@ -151,13 +151,13 @@ void add_undo_import(CLI::App& season, league_arguments& args, chosen_command& c
 tl::expected<std::filesystem::path, std::string> configuration_for_pyramid(
   const league_arguments& args) {
   std::filesystem::path own{args.pyramid_file};
-  if (const auto file = settings_file::read_without_environment(own);
-      says_where_to_work(args)
+  if (const auto file = nodes::settings_file::read_without_environment(own);
+      nodes::says_where_to_work(args)
       || (file
           && (file->settings().contains("cluster")
               || caf::get_if(&file->settings(), "touchline.data-directory"))))
     return own;
-  return choose_launched_cluster().map(
+  return nodes::choose_launched_cluster().map(
     [&own](const std::filesystem::path& launched) { return launched.empty() ? own : launched; });
 }
 
@@ -166,26 +166,26 @@ int play_simulation(league_arguments& args) {
   if (!args.pyramid_file.empty()) {
     auto read = read_pyramid(args.pyramid_file);
     if (!read)
-      return fail(read.error());
+      return nodes::fail(read.error());
     pyramid = std::move(*read);
     if (args.with_cup)
       if (const auto added = add_default_cup(*pyramid); !added)
-        return fail(added.error());
+        return nodes::fail(added.error());
     if (args.config_file.empty()) {
       const auto file = configuration_for_pyramid(args);
       if (!file)
-        return fail(file.error());
+        return nodes::fail(file.error());
       args.config_file = file->string();
     }
   }
-  auto options = resolve(args);
+  auto options = nodes::resolve(args);
   if (!options)
     return 1;
   return pyramid ? simulate_pyramid({*options, args.pace}, *pyramid, args.simulated)
                  : simulate_seasons({*options, args.pace}, args.simulated);
 }
 
-void add_simulate(CLI::App& season, league_arguments& args, chosen_command& chosen) {
+void add_simulate(CLI::App& season, league_arguments& args, nodes::chosen_command& chosen) {
   auto* simulate = season.add_subcommand("simulate", "Simulate seasons with random results");
   simulate->footer(
     "Use either --teams or --pyramid. Run the command again to continue an interrupted "
@@ -226,15 +226,15 @@ void add_simulate(CLI::App& season, league_arguments& args, chosen_command& chos
                                       : std::string{};
                            },
                            ""});
-  add_common(*simulate, args);
-  add_output(*simulate, args);
+  nodes::add_common(*simulate, args);
+  nodes::add_output(*simulate, args);
   add_pace(*simulate, args);
   simulate->callback([&args, &chosen] { chosen = [&args] { return play_simulation(args); }; });
 }
 
 } // namespace
 
-void add_season_commands(CLI::App& app, league_arguments& args, chosen_command& chosen) {
+void add_season_commands(CLI::App& app, league_arguments& args, nodes::chosen_command& chosen) {
   add_run(app, args, chosen);
   auto* season = app.add_subcommand("season", "Import, replay or simulate seasons");
   season->require_subcommand(1);
@@ -244,4 +244,4 @@ void add_season_commands(CLI::App& app, league_arguments& args, chosen_command& 
   add_simulate(*season, args, chosen);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

@@ -10,18 +10,18 @@
 #include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/command_line/standard_output.hpp"
 #include "nodes/security/storage_keys.hpp"
-#include "server/imports/requests/import_questions.hpp"
 #include "server/imports/import_check.hpp"
 #include "server/imports/import_options.hpp"
 #include "server/imports/reports/interpretation_report.hpp"
 #include "server/imports/reports/played_output.hpp"
 #include "server/imports/reports/preview_report.hpp"
 #include "server/imports/reports/update_text.hpp"
+#include "server/imports/requests/import_questions.hpp"
 #include "server/imports/season_files.hpp"
-#include "server/shared/terminal/progress.hpp"
-#include "server/simulation/commands/season_guest.hpp"
 #include "server/seasons/season_messages.hpp"
 #include "server/shared/formats/table_format.hpp"
+#include "server/shared/terminal/progress.hpp"
+#include "server/simulation/commands/season_guest.hpp"
 #include "server/simulation/simulated_seasons.hpp"
 #include "storage/data_directory.hpp"
 #include "text/counted.hpp"
@@ -36,7 +36,7 @@
 #include <memory>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 namespace {
 
@@ -102,7 +102,7 @@ bool is_hopeless(const import_job& job, const season_options& options) {
 }
 
 /// Reviews the job and, in a terminal, asks its questions.
-void review_and_ask(import_job& job, league_access& access, season_importer& importer) {
+void review_and_ask(import_job& job, nodes::league_access& access, season_importer& importer) {
   job.review(access, importer);
   while (job.has_questions() && can_ask_questions()) {
     auto answered = ask_first_question(job);
@@ -114,7 +114,7 @@ void review_and_ask(import_job& job, league_access& access, season_importer& imp
 }
 
 /// Plays the seasons of a file, one after the other.
-tl::expected<std::vector<played_season>, refusal> play_file(league_access& access,
+tl::expected<std::vector<played_season>, refusal> play_file(nodes::league_access& access,
                                                             const season_options& options,
                                                             import_job& job,
                                                             std::function<bool()> stop = {}) {
@@ -191,121 +191,121 @@ int run_default_node(const season_options& options, bool fresh) {
 int run_default_node(const season_options& options, bool fresh, const season_guest_start& let_in) {
   const auto& path = league_settings_of(options.config).season;
   if (path.empty())
-    return fail("The configuration does not name a season file. Set touchline.season.");
+    return nodes::fail("The configuration does not name a season file. Set touchline.season.");
   // What was corrected since stays.
   import_choice choice;
   choice.keep_recorded = true;
   auto job = read_job(path, {.choice = choice, .is_replay = true});
   if (!job || job->refused())
-    return fail(job ? obstacle_text(*job) : job.error());
+    return nodes::fail(job ? obstacle_text(*job) : job.error());
   if (fresh)
     if (auto done = forget(options.config); !done)
-      return fail(done.error());
-  auto access = open_access(options, static_cast<bool>(let_in));
+      return nodes::fail(done.error());
+  auto access = nodes::open_access(options, static_cast<bool>(let_in));
   if (!access)
-    return fail(access.error().text);
+    return nodes::fail(access.error().text);
   auto guest = let_in ? let_in(**access) : nullptr;
   auto season
     = play_file(**access, options, *job, [&guest] { return guest && guest->wants_end(); });
   if (!season && guest && guest->wants_end()) {
     constexpr int interrupted = 130;
-    fail(season.error().text);
+    nodes::fail(season.error().text);
     return interrupted;
   }
   if (!season)
-    return fail(season.error().text);
+    return nodes::fail(season.error().text);
   const auto& last = season->back();
   auto found = last.played_now == 0
                  ? "All " + std::to_string(last.recorded_before)
                      + " results were already recorded. Use --fresh to play the season again.\n"
                  : "";
-  auto status = print_result(format_played({last}, output_format::text) + '\n' + sponsor_lines(last)
-                             + '\n' + (*access)->summary() + found);
+  auto status = nodes::print_result(format_played({last}, nodes::output_format::text) + '\n'
+                                    + sponsor_lines(last) + '\n' + (*access)->summary() + found);
   if (status != 0 || !guest)
     return status;
   auto stayed = guest->stay();
-  return stayed ? 0 : fail(stayed.error().text);
+  return stayed ? 0 : nodes::fail(stayed.error().text);
 }
 
 int replay_season(const season_options& options, const std::filesystem::path& file,
                   const import_choice& choice) {
   auto job = read_job(file, {.choice = choice, .is_replay = true});
   if (!job || is_hopeless(*job, options))
-    return fail(job ? obstacle_text(*job) : job.error());
-  auto access = open_access(options);
+    return nodes::fail(job ? obstacle_text(*job) : job.error());
+  auto access = nodes::open_access(options);
   if (!access)
-    return fail(access.error().text);
+    return nodes::fail(access.error().text);
   auto played = play_file(**access, options, *job);
   if (!played)
-    return fail(played.error().text);
+    return nodes::fail(played.error().text);
   for (auto& season : *played) {
     tell_oddities(season.report);
     std::cerr << sponsor_lines(season);
   }
   std::cerr << (*access)->summary();
-  return print_result(format_played(*played, options.format));
+  return nodes::print_result(format_played(*played, options.format));
 }
 
 int import_season(const season_options& options, const std::filesystem::path& file,
                   const import_choice& choice, bool is_preview, bool forget,
                   const std::filesystem::path& grid) {
   if (std::error_code none; std::filesystem::exists(grid, none))
-    return fail(grid.string() + " already exists. Give --grid the name of a new file.");
+    return nodes::fail(grid.string() + " already exists. Give --grid the name of a new file.");
   auto job = read_job(file, {.choice = choice, .forget = forget});
   if (!job || (is_hopeless(*job, options) && grid.empty()))
-    return fail(job ? obstacle_text(*job) : job.error());
-  auto access = open_access(options);
+    return nodes::fail(job ? obstacle_text(*job) : job.error());
+  auto access = nodes::open_access(options);
   if (!access)
-    return fail(access.error().text);
+    return nodes::fail(access.error().text);
   progress display{is_preview ? nullptr : stderr};
   season_importer importer{**access, options.pace, display};
   review_and_ask(*job, **access, importer);
   if (const auto failed = write_grid(*job, grid))
-    return fail(*failed);
+    return nodes::fail(*failed);
   if (job->refused())
-    return fail(obstacle_text(*job));
+    return nodes::fail(obstacle_text(*job));
   const auto is_open = job->has_questions();
   if (is_preview)
     job->add_preview_clashes(**access);
   else if (!is_open)
     if (auto done = job->import(**access, importer); !done)
-      return fail(done.error().text);
-  const auto status = print_result(options.format == output_format::json
-                                     ? import_json(*job, is_preview)
-                                     : import_text(*job, is_preview || is_open));
-  return is_open && !is_preview ? fail(obstacle_text(*job)) : status;
+      return nodes::fail(done.error().text);
+  const auto status = nodes::print_result(options.format == nodes::output_format::json
+                                            ? import_json(*job, is_preview)
+                                            : import_text(*job, is_preview || is_open));
+  return is_open && !is_preview ? nodes::fail(obstacle_text(*job)) : status;
 }
 
-int undo_import(const common_options& options, const std::string& league, const std::string& season,
-                const std::string& import) {
-  auto access = open_access(options);
+int undo_import(const nodes::common_options& options, const std::string& league,
+                const std::string& season, const std::string& import) {
+  auto access = nodes::open_access(options);
   if (!access)
-    return fail(access.error().text);
+    return nodes::fail(access.error().text);
   progress display{nullptr};
   auto undone = season_importer{**access, 0, display}.undo(league, season, import);
   if (!undone)
-    return fail(undone.error().text);
-  return print_result(undo_text(*undone));
+    return nodes::fail(undone.error().text);
+  return nodes::print_result(undo_text(*undone));
 }
 
 int simulate_seasons(const season_options& options, const simulation& what) {
   auto bulk = options;
   bulk.config.writes_in_bulk = what.seasons > 1;
-  auto access = open_access(bulk);
+  auto access = nodes::open_access(bulk);
   if (!access)
-    return fail(access.error().text);
+    return nodes::fail(access.error().text);
   progress display{stderr};
   auto seasons = play_simulation(**access, options.config, what, options.pace, display);
   if (!seasons)
-    return fail(seasons.error().text);
+    return nodes::fail(seasons.error().text);
   std::vector<LeagueTable> tables;
   for (auto& season : *seasons) {
     std::cerr << sponsor_lines(season);
     tables.push_back(std::move(season.table));
   }
   std::cerr << (*access)->summary();
-  std::cerr << compact_after_bulk_writes(**access);
-  return print_result(format_tables(tables, options.format));
+  std::cerr << nodes::compact_after_bulk_writes(**access);
+  return nodes::print_result(format_tables(tables, options.format));
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server

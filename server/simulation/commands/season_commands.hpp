@@ -3,17 +3,17 @@
 
 #include "nodes/access/common_options.hpp"
 #include "server/imports/divisions/season_update.hpp"
-#include "server/simulation/commands/season_guest.hpp"
 #include "server/seasons/season_plan.hpp"
 #include "server/shared/settings/pyramid_configuration.hpp"
+#include "server/simulation/commands/season_guest.hpp"
 
 #include <filesystem>
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The options of a command that plays matches.
-struct season_options : common_options {
+struct season_options : nodes::common_options {
   /// Matches per second at most; 0 for no limit.
   double pace = 0;
 };
@@ -36,8 +36,8 @@ int import_season(const season_options& options, const std::filesystem::path& fi
                   const std::filesystem::path& grid);
 
 /// Takes an import back, the newest one when `import` is empty.
-int undo_import(const common_options& options, const std::string& league, const std::string& season,
-                const std::string& import);
+int undo_import(const nodes::common_options& options, const std::string& league,
+                const std::string& season, const std::string& import);
 
 /// Plays generated seasons.
 int simulate_seasons(const season_options& options, const simulation& what);
@@ -46,4 +46,4 @@ int simulate_seasons(const season_options& options, const simulation& what);
 int simulate_pyramid(const season_options& options, const pyramid_configuration& config,
                      const simulation& what);
 
-} // namespace touchline::nodes
+} // namespace touchline::server

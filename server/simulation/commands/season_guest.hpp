@@ -9,8 +9,10 @@
 #include <tl/expected.hpp>
 
 namespace touchline::nodes {
-
 class league_access;
+} // namespace touchline::nodes
+
+namespace touchline::server {
 
 /// What is there while a season is played, and stays behind it. Belongs to one thread.
 class season_guest {
@@ -28,6 +30,6 @@ public:
 };
 
 /// Lets a guest in before the season begins; nullptr for none.
-using season_guest_start = std::function<std::unique_ptr<season_guest>(league_access&)>;
+using season_guest_start = std::function<std::unique_ptr<season_guest>(nodes::league_access&)>;
 
-} // namespace touchline::nodes
+} // namespace touchline::server

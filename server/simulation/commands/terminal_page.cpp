@@ -8,13 +8,13 @@
 
 #include <unistd.h>
 
-namespace touchline::front {
+namespace touchline::server {
 
 namespace {
 
-class page_guest final : public nodes::season_guest {
+class page_guest final : public season_guest {
 public:
-  page_guest(const front_configuration& config, const nodes::end_signals& signals,
+  page_guest(const front::front_configuration& config, const nodes::end_signals& signals,
              nodes::league_access& league)
     : config_{config},
       signals_{signals},
@@ -23,7 +23,7 @@ public:
   tl::expected<void, refusal> begin(const nodes::identity_key& key) {
     // A browser that has gone is no reason to end.
     std::signal(SIGPIPE, SIG_IGN);
-    auto started = front::start(league_, key, config_);
+    auto started = front::front::start(league_, key, config_);
     if (!started)
       return tl::unexpected{started.error()};
     front_ = std::move(*started);
@@ -35,7 +35,7 @@ public:
       std::fprintf(stderr, "%s\n", first->c_str());
     std::fprintf(stderr, "Open http%s://%s/ in a browser. Press Ctrl-C to stop.\n",
                  config_.server.certificate.empty() ? "" : "s",
-                 to_string(config_.server.listen).c_str());
+                 nodes::to_string(config_.server.listen).c_str());
   }
 
   bool wants_end() override { return came_ = came_ || signals_.wait(0); }
@@ -51,18 +51,18 @@ public:
   }
 
 private:
-  const front_configuration& config_;
+  const front::front_configuration& config_;
   const nodes::end_signals& signals_;
   nodes::league_access& league_;
-  std::unique_ptr<front> front_;
+  std::unique_ptr<front::front> front_;
   bool came_ = false;
 };
 
-void say_without_page(const front_configuration& config, const refusal& why) {
+void say_without_page(const front::front_configuration& config, const refusal& why) {
   std::fprintf(
     stderr,
     "touchline: Cannot serve the web page. %s Set front.listen to an address other than %s.\n",
-    why.text.c_str(), to_string(config.server.listen).c_str());
+    why.text.c_str(), nodes::to_string(config.server.listen).c_str());
 }
 
 } // namespace
@@ -71,35 +71,35 @@ bool is_on_terminal() {
   return ::isatty(STDIN_FILENO) == 1 && ::isatty(STDOUT_FILENO) == 1;
 }
 
-tl::expected<front_configuration, std::string> read_terminal_page(const std::string& config_file) {
-  front_configuration usual;
+tl::expected<front::front_configuration, std::string> read_terminal_page(
+  const std::string& config_file) {
+  front::front_configuration usual;
   usual.public_reads = true;
   auto file = nodes::settings_file::read(config_file);
   if (!file)
     return tl::unexpected{nodes::problem_in(config_file, file.error())};
-  auto said = read_front_or(*file, usual);
+  auto said = front::read_front_or(*file, usual);
   if (auto wrong = file->first_problem())
     return tl::unexpected{*wrong};
   return said;
 }
 
-nodes::season_guest_start terminal_page(const front_configuration& config,
-                                        const nodes::season_options& options,
-                                        const nodes::end_signals& signals) {
-  return [&config, &options,
-          &signals](nodes::league_access& league) -> std::unique_ptr<nodes::season_guest> {
-    auto key = nodes::identity_key::open(options.config.data_directory);
-    auto guest = std::make_unique<page_guest>(config, signals, league);
-    auto begun = key ? guest->begin(*key) : tl::unexpected{key.error()};
-    if (!begun) {
-      say_without_page(config, begun.error());
-      return nullptr;
-    }
-    // A season that is not over at once can be watched.
-    if (options.pace > 0)
-      guest->say_where();
-    return guest;
-  };
+season_guest_start terminal_page(const front::front_configuration& config,
+                                 const season_options& options, const nodes::end_signals& signals) {
+  return
+    [&config, &options, &signals](nodes::league_access& league) -> std::unique_ptr<season_guest> {
+      auto key = nodes::identity_key::open(options.config.data_directory);
+      auto guest = std::make_unique<page_guest>(config, signals, league);
+      auto begun = key ? guest->begin(*key) : tl::unexpected{key.error()};
+      if (!begun) {
+        say_without_page(config, begun.error());
+        return nullptr;
+      }
+      // A season that is not over at once can be watched.
+      if (options.pace > 0)
+        guest->say_where();
+      return guest;
+    };
 }
 
-} // namespace touchline::front
+} // namespace touchline::server

@@ -4,10 +4,10 @@
 #include "league/files/season_label.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
+#include "server/seasons/clashes.hpp"
 #include "server/shared/email/match_text.hpp"
 #include "server/site/pages/match_html.hpp"
 #include "server/site/pages/table_html.hpp"
-#include "server/seasons/clashes.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -95,7 +95,7 @@ private:
     const auto& grounds = season_.grounds.grounds();
     const auto home = home_grounds_.find(team_id(season_.league.pyramid, list_.league(), x.home()));
     const auto* ground
-      = nodes::ground_of(grounds, list_, x, home == home_grounds_.end() ? nullptr : home->second);
+      = server::ground_of(grounds, list_, x, home == home_grounds_.end() ? nullptr : home->second);
     return {.fixture = x,
             .path = season_page(list_, "match", std::to_string(x.number())),
             .home = team_name_in(list_.teams(), x.home()),

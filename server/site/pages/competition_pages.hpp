@@ -4,8 +4,8 @@
 #include "messages/league/competitions/tables.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/matches/grounds.hpp"
-#include "server/site/pages/page.hpp"
 #include "server/shared/formats/page_address.hpp"
+#include "server/site/pages/page.hpp"
 
 #include <map>
 #include <optional>

@@ -3,8 +3,8 @@
 
 #include "messages/league/site/home.pb.h"
 #include "messages/league/site/notices.hpp"
-#include "server/site/pages/page.hpp"
 #include "server/shared/formats/page_address.hpp"
+#include "server/site/pages/page.hpp"
 
 namespace touchline::pages {
 

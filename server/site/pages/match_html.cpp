@@ -1,8 +1,8 @@
 #include "server/site/pages/match_html.hpp"
 
 #include "messages/league/matches/match_rules.hpp"
-#include "server/shared/formats/kick_off.hpp"
 #include "server/shared/email/match_text.hpp"
+#include "server/shared/formats/kick_off.hpp"
 #include "text/text_direction.hpp"
 
 #include <date/date.h>
@@ -59,7 +59,7 @@ html match_item(const shown_match& match, const language& words, bool has_date) 
 }
 
 std::string start_of(const Fixture& match, const std::string& time_zone) {
-  if (const auto ms = nodes::kick_off_ms(match, time_zone))
+  if (const auto ms = server::kick_off_ms(match, time_zone))
     return date::format("%FT%TZ", std::chrono::sys_seconds{std::chrono::floor<std::chrono::seconds>(
                                     std::chrono::milliseconds{*ms})});
   return match.time().empty() ? match.date() : match.date() + 'T' + match.time();

@@ -77,7 +77,7 @@ html row_html(const LeagueTable& table, const Standing& row,
               const std::vector<table_column>& columns) {
   const auto name
     = classed("span", "team-name", {row.name(), row.adjustments().empty() ? "" : "*"});
-  auto cells = classed("td", "place", {nodes::place_text(table, row)});
+  auto cells = classed("td", "place", {server::place_text(table, row)});
   cells += element("th", {{"scope", "row"}, {"class", "team"}},
                    {link(season_page(table, "team", row.team()), name)});
   for (const auto& column : columns)

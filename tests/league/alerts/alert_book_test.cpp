@@ -34,7 +34,7 @@ struct emailed_book {
 
   bool has_sent(const std::vector<alert_news>& expected) const { return sent == expected; }
 
-  touchline::nodes::alert_settings settings;
+  touchline::server::alert_settings settings;
   problem_key key{"job-failing", 0, "backup"};
   alert_book book{settings};
   bool can_send = true;

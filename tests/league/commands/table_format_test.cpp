@@ -6,6 +6,7 @@
 
 using namespace touchline;
 using namespace touchline::nodes;
+using namespace touchline::server;
 
 namespace {
 

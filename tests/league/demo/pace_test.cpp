@@ -8,7 +8,7 @@
 #include <thread>
 
 BOOST_AUTO_TEST_CASE(matches_that_were_due_during_an_outage_are_not_played_in_a_burst) {
-  touchline::nodes::pace pace{1'000};
+  touchline::server::pace pace{1'000};
   const auto has_to_wait = [&pace](uint32_t played) {
     bool waited = false;
     pace.wait(played, [&waited] { return waited = true; });

@@ -8,9 +8,9 @@
 
 namespace {
 
-using touchline::nodes::max_waiting_forecasts;
+using touchline::server::max_waiting_forecasts;
 
-struct askers : touchline::nodes::forecast_queue<int> {
+struct askers : touchline::server::forecast_queue<int> {
   bool ask(const std::string& question, int caller = 0) {
     return add(question, question.starts_with("plain"), caller);
   }

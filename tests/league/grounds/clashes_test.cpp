@@ -13,6 +13,7 @@
 
 using namespace touchline;
 using namespace touchline::nodes;
+using namespace touchline::server;
 
 namespace {
 

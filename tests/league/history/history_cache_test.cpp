@@ -4,9 +4,9 @@
 
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
 #include "actors/league/team_manager/team_manager.pb.h"
-#include "server/shared/reads/known_seasons.hpp"
 #include "server/history/league_history.hpp"
 #include "server/history/minute_book.hpp"
+#include "server/shared/reads/known_seasons.hpp"
 #include "storage/streams/memory_store.hpp"
 
 using namespace touchline;
@@ -97,17 +97,17 @@ struct stored_league {
     add(season_address, event);
   }
 
-  LeagueHistory page(nodes::history_reader& from, uint32_t limit, const std::string& after = {}) {
+  LeagueHistory page(server::history_reader& from, uint32_t limit, const std::string& after = {}) {
     HistoryRequest request;
     request.set_season("2026");
     request.set_limit(limit);
     request.set_after(after);
-    auto out = nodes::read_league_history(from, league, request);
+    auto out = server::read_league_history(from, league, request);
     BOOST_TEST_REQUIRE(out.has_value());
     return *out;
   }
 
-  std::vector<std::string> all(nodes::history_reader& from, uint32_t limit) {
+  std::vector<std::string> all(server::history_reader& from, uint32_t limit) {
     std::vector<std::string> out;
     for (std::string after;;) {
       const auto found = page(from, limit, after);
@@ -120,12 +120,12 @@ struct stored_league {
   }
 
   std::vector<std::string> fresh() {
-    nodes::history_reader other{store};
-    return all(other, nodes::max_league_history_entries);
+    server::history_reader other{store};
+    return all(other, server::max_league_history_entries);
   }
 
   counting_store store;
-  nodes::history_reader reader{store};
+  server::history_reader reader{store};
   League league;
   std::map<std::string, uint64_t> positions;
   int64_t now_ms = 1'000'000;
@@ -150,7 +150,7 @@ BOOST_FIXTURE_TEST_CASE(a_page_reads_only_new_records, stored_league) {
 }
 
 BOOST_FIXTURE_TEST_CASE(paged_and_incremental_reads_agree_with_a_fresh_one, stored_league) {
-  nodes::history_reader without_room{store, 0};
+  server::history_reader without_room{store, 0};
   create_season(season_address, 30);
   for (uint32_t i = 1; i <= 30; ++i) {
     // Some fines undo earlier ones, and sometimes the clock is set back.
@@ -170,7 +170,7 @@ BOOST_FIXTURE_TEST_CASE(paged_and_incremental_reads_agree_with_a_fresh_one, stor
 BOOST_FIXTURE_TEST_CASE(a_league_larger_than_the_cache_replays_only_the_streams_of_a_page,
                         stored_league) {
   constexpr size_t max_bytes = 20'000;
-  nodes::history_reader small{store, max_bytes};
+  server::history_reader small{store, max_bytes};
   for (int team = 0; team < 1'100; ++team)
     fine(team, 1);
   page(small, 10);
@@ -202,8 +202,8 @@ BOOST_FIXTURE_TEST_CASE(a_page_of_minutes_can_end_inside_a_record, stored_league
   postpone(1, 5);
   postpone(6, 9);
   std::vector<uint32_t> matches;
-  for (nodes::minute_filter wanted{.limit = 3};;) {
-    const auto found = nodes::read_minutes(reader, season_address, wanted).value();
+  for (server::minute_filter wanted{.limit = 3};;) {
+    const auto found = server::read_minutes(reader, season_address, wanted).value();
     for (auto x = found.minutes.rbegin(); x != found.minutes.rend(); ++x)
       matches.push_back(x->match);
     if (!found.next)
@@ -221,7 +221,7 @@ BOOST_FIXTURE_TEST_CASE(finding_the_newest_seasons_reads_no_older_ones, stored_l
   removal.set_removed(true);
   add(season_address, removal);
   using keys = std::vector<std::string>;
-  BOOST_TEST(*nodes::newest_seasons_of(store, "mill", 2) == (keys{"2024", "2025"}), per_element());
-  BOOST_TEST(*nodes::newest_seasons_of(store, "mill", 1, "1990") == keys{"1989"}, per_element());
+  BOOST_TEST(*server::newest_seasons_of(store, "mill", 2) == (keys{"2024", "2025"}), per_element());
+  BOOST_TEST(*server::newest_seasons_of(store, "mill", 1, "1990") == keys{"1989"}, per_element());
   BOOST_TEST(store.take_count() == 4u);
 }

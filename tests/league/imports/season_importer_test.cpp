@@ -33,8 +33,8 @@ public:
     access_ = std::move(*access);
   }
 
-  nodes::season_update import(const std::string& text, const nodes::import_choice& choice = {},
-                              bool is_preview = false) {
+  server::season_update import(const std::string& text, const server::import_choice& choice = {},
+                               bool is_preview = false) {
     auto with_name = choice;
     if (with_name.reading.name.empty())
       with_name.reading.name = "Park League 2026/27";
@@ -49,11 +49,11 @@ public:
     return std::move(*done);
   }
 
-  tl::expected<nodes::update_report, refusal> try_undo() {
+  tl::expected<server::update_report, refusal> try_undo() {
     return importer_().undo("park-league", "2026-27", "");
   }
 
-  nodes::update_report undo() {
+  server::update_report undo() {
     auto done = try_undo();
     BOOST_TEST_REQUIRE(done.has_value(), (done ? "" : done.error().text));
     return std::move(*done);
@@ -63,7 +63,7 @@ public:
   Reply read(Message message) {
     message.set_league("park-league");
     message.set_season("2026-27");
-    nodes::season_client client{*access_};
+    server::season_client client{*access_};
     auto reply = client.read<Reply>(std::move(message));
     BOOST_TEST_REQUIRE(reply.has_value(), (reply ? "" : reply.error().text));
     return std::move(*reply);
@@ -73,7 +73,7 @@ public:
   void send(const std::string& id, Message message) {
     message.set_league("park-league");
     message.set_season("2026-27");
-    nodes::season_client client{*access_};
+    server::season_client client{*access_};
     client.send(id, std::move(message));
     auto done = client.finish();
     BOOST_TEST_REQUIRE(done.has_value(), (done ? "" : done.error().text));
@@ -102,11 +102,11 @@ public:
   }
 
 private:
-  nodes::season_importer importer_() { return nodes::season_importer{*access_, 0, silent_}; }
+  server::season_importer importer_() { return server::season_importer{*access_, 0, silent_}; }
 
   testing::temporary_folder folder_;
   std::unique_ptr<nodes::embedded_access> access_;
-  nodes::progress silent_{nullptr};
+  server::progress silent_{nullptr};
 };
 
 const std::string head = "date,home_name,away_name,home_goals,away_goals\n";
@@ -122,13 +122,13 @@ const std::string with_split = before_split
                                + "2026-11-07,Ash,Bay,2-0,Top\n2026-11-07,Cob,Dun,2-0,Bottom\n"
                                  "2026-11-14,Ash,Bay,3-0,Top\n2026-11-14,Dun,Cob,0-3,Bottom\n";
 
-nodes::import_choice correcting() {
-  nodes::import_choice choice;
+server::import_choice correcting() {
+  server::import_choice choice;
   choice.corrections = true;
   return choice;
 }
 
-bool has_note(const nodes::season_update& update, const std::string& part) {
+bool has_note(const server::season_update& update, const std::string& part) {
   return std::ranges::any_of(update.report.notes,
                              [&](auto& x) { return x.find(part) != std::string::npos; });
 }
@@ -139,7 +139,7 @@ void check_exports(importing_league& league) {
   google::protobuf::util::JsonPrintOptions options;
   options.preserve_proto_field_names = true;
   BOOST_TEST(google::protobuf::util::MessageToJsonString(list, &json, options).ok());
-  for (auto& file : {json, front::fixtures_csv(list, false), front::fixtures_workbook(list)}) {
+  for (auto& file : {json, server::fixtures_csv(list, false), server::fixtures_workbook(list)}) {
     importing_league other;
     BOOST_TEST(other.import(file).report.left_out.empty());
     BOOST_TEST(other.table() == league.table());
@@ -189,7 +189,7 @@ BOOST_AUTO_TEST_CASE(corrections_are_taken_together_when_somebody_says_so) {
   auto careful = league.import(corrected);
   BOOST_TEST(careful.report.kept.size() == 2u);
   BOOST_TEST(careful.report.results.size() == 1u);
-  nodes::import_choice choice;
+  server::import_choice choice;
   choice.corrections = true;
   BOOST_TEST(league.import(corrected, choice).report.corrected.size() == 2u);
   BOOST_TEST(league.matches()
@@ -209,7 +209,7 @@ BOOST_AUTO_TEST_CASE(what_somebody_decided_stays_until_the_file_says_something_n
   appeal.mutable_score()->set_home(0);
   appeal.mutable_score()->set_away(3);
   league.send("appeal", appeal);
-  nodes::import_choice choice;
+  server::import_choice choice;
   choice.corrections = true;
   auto again = league.import(file, choice);
   BOOST_TEST(again.report.kept.size() == 2u);
@@ -243,12 +243,12 @@ BOOST_AUTO_TEST_CASE(what_goes_out_comes_back) {
   award.set_number(2);
   award.mutable_score()->set_award(TO_AWAY);
   league.send("award", award);
-  for (auto& file : {front::fixtures_csv(league.fixtures(), false),
-                     front::fixtures_workbook(league.fixtures())}) {
+  for (auto& file : {server::fixtures_csv(league.fixtures(), false),
+                     server::fixtures_workbook(league.fixtures())}) {
     importing_league other;
     other.import(file);
-    BOOST_TEST(front::fixtures_csv(other.fixtures(), false)
-               == front::fixtures_csv(league.fixtures(), false));
+    BOOST_TEST(server::fixtures_csv(other.fixtures(), false)
+               == server::fixtures_csv(league.fixtures(), false));
     BOOST_TEST(other.table() == league.table());
   }
 }
@@ -259,7 +259,7 @@ BOOST_AUTO_TEST_CASE(a_club_that_may_be_another_is_asked_about_and_nothing_is_do
   const auto file = head + "2026-09-12,FC Neudorf,Ash,1,0\n";
   BOOST_TEST(league.import(file).report.questions.size() == 1u);
   BOOST_TEST(league.matches() == "tsv-neudorf 2-0 ash 2026-09-05; ");
-  nodes::import_choice choice;
+  server::import_choice choice;
   choice.teams["FC Neudorf"] = "";
   league.import(file, choice);
   BOOST_TEST(league.matches() == "tsv-neudorf 2-0 ash 2026-09-05; fc-neudorf 1-0 ash 2026-09-12; ");
@@ -280,7 +280,7 @@ BOOST_AUTO_TEST_CASE(a_season_goes_on_when_its_teams_meet_more_often) {
   importing_league league;
   const auto first = head + "2026-09-05,Ash,Bay,2,0\n2026-09-12,Bay,Ash,0,0\n";
   league.import(first);
-  nodes::import_choice four_times;
+  server::import_choice four_times;
   four_times.reading.meetings = 4;
   auto next = league.import(first + "2026-09-19,Ash,Bay,0,1\n", four_times);
   BOOST_TEST(next.report.results.size() == 1u);
@@ -292,7 +292,7 @@ BOOST_AUTO_TEST_CASE(a_season_goes_on_when_its_teams_meet_more_often) {
 
 BOOST_AUTO_TEST_CASE(rules_that_are_named_once_hold_in_the_same_league) {
   importing_league league;
-  nodes::import_choice english;
+  server::import_choice english;
   english.rules.rule_set = "england";
   const auto file = head + "2026-09-05,Ash,Bay,2,0\n2026-09-12,Bay,Ash,,\n";
   BOOST_TEST(league.import(file, english).league == "park-league");
@@ -338,7 +338,7 @@ BOOST_AUTO_TEST_CASE(a_match_that_was_awarded_is_won_without_goals_when_the_file
 
 BOOST_AUTO_TEST_CASE(rules_that_are_written_out_are_those_of_a_new_season) {
   importing_league league;
-  nodes::import_choice written;
+  server::import_choice written;
   auto& rules = written.written_rules.emplace();
   rules.mutable_points()->set_win(2);
   rules.mutable_points()->set_draw(1);
@@ -357,13 +357,13 @@ BOOST_AUTO_TEST_CASE(rules_that_are_written_out_are_those_of_a_new_season) {
 
 BOOST_AUTO_TEST_CASE(a_match_that_is_not_played_is_called_off_in_calendars) {
   importing_league league;
-  nodes::import_choice english;
+  server::import_choice english;
   english.rules.rule_set = "england";
   league.import("date,time,home,away,hg,ag\n2026-08-21,20:00,Ash,Bay,,\n"
                 "2026-12-12,15:00,Bay,Ash,,\n2026-12-19,15:00,Ash,Cob,,\n",
                 english);
   const auto calendar
-    = [&league] { return front::season_calendar(league.fixtures(), "ash", 0).value_or(""); };
+    = [&league] { return server::season_calendar(league.fixtures(), "ash", 0).value_or(""); };
   const auto has = [](const std::string& text, const std::string& part) {
     return text.find(part) != std::string::npos;
   };
@@ -392,7 +392,7 @@ BOOST_AUTO_TEST_CASE(a_match_that_is_not_played_is_called_off_in_calendars) {
 BOOST_AUTO_TEST_CASE(the_parts_of_a_divided_league_stand_one_above_the_other) {
   for (const auto was_over : {false, true}) {
     importing_league league;
-    nodes::import_choice choice;
+    server::import_choice choice;
     choice.reading.meetings = 1;
     if (was_over)
       league.import(before_split, choice);
@@ -412,7 +412,7 @@ BOOST_AUTO_TEST_CASE(the_parts_of_a_divided_league_stand_one_above_the_other) {
 
 BOOST_AUTO_TEST_CASE(a_split_that_the_table_does_not_give_is_told) {
   importing_league league;
-  nodes::import_choice choice;
+  server::import_choice choice;
   choice.rules.deductions = {{"Bay", 4}};
   choice.league = "park-league";
   BOOST_TEST(has_note(league.import(with_split, choice), "All matches count in one table"));
@@ -421,7 +421,7 @@ BOOST_AUTO_TEST_CASE(a_split_that_the_table_does_not_give_is_told) {
 
 BOOST_AUTO_TEST_CASE(exports_bring_back_rules_splits_and_decisions) {
   importing_league divided;
-  nodes::import_choice choice;
+  server::import_choice choice;
   choice.points_halved = true;
   auto& points = *choice.written_rules.emplace().mutable_points();
   points.set_win(2);
@@ -446,7 +446,7 @@ BOOST_AUTO_TEST_CASE(exports_bring_back_rules_splits_and_decisions) {
 
 BOOST_AUTO_TEST_CASE(a_later_meeting_is_not_one_that_was_played) {
   importing_league league;
-  nodes::import_choice choice;
+  server::import_choice choice;
   choice.reading.meetings = 4;
   league.import(scores + "2026-09-05,Ash,Bay,1-0,\n2026-10-05,Bay,Ash,1-0,\n", choice);
   league.import(scores + "2027-01-16,Ash,Bay,1-0,\n2027-02-16,Bay,Ash,0-4,\n", choice);
@@ -512,7 +512,7 @@ BOOST_AUTO_TEST_CASE(times_with_an_offset_become_those_of_the_league) {
   importing_league league;
   const auto file = scores + "2026-09-05T23:30:00Z,Ash,Bay,,\n2026-12-05 10:00-12:00,Bay,Ash,,\n";
   BOOST_TEST(has_note(league.import(file, {}, true), "no time zone"));
-  nodes::import_choice english;
+  server::import_choice english;
   english.rules.rule_set = "england";
   const auto report = league.import(file, english).report;
   BOOST_TEST(report.new_matches.at(0).after == "2026-09-06 00:30");
@@ -564,14 +564,14 @@ BOOST_AUTO_TEST_CASE(points_a_withdrawal_and_an_end_go_with_their_import_and_com
       close.set_how(AS_IT_STANDS);
       if (step == 3)
         source.send("close", close);
-      const auto exported = front::fixtures_csv(source.fixtures(), false);
+      const auto exported = server::fixtures_csv(source.fixtures(), false);
 
       importing_league league;
       league.import(file);
-      const auto before = front::fixtures_csv(league.fixtures(), false);
+      const auto before = server::fixtures_csv(league.fixtures(), false);
       league.import(exported);
       BOOST_TEST(league.undo().left_out.empty());
-      BOOST_TEST(front::fixtures_csv(league.fixtures(), false) == before);
+      BOOST_TEST(server::fixtures_csv(league.fixtures(), false) == before);
       league.import(exported);
       BOOST_TEST(league.table() == source.table());
       fine.set_team("bay");
@@ -587,7 +587,7 @@ BOOST_AUTO_TEST_CASE(a_split_goes_with_its_import_and_comes_again) {
     importing_league league;
     league.import(first);
     const auto before = league.matches() + league.table() + league.fixtures().rules().DebugString();
-    nodes::import_choice halved;
+    server::import_choice halved;
     halved.points_halved = true;
     league.import(with_split, halved);
     const auto after = league.table();
@@ -634,7 +634,7 @@ BOOST_AUTO_TEST_CASE(what_people_decided_beside_an_import_stays_theirs_to_take_b
   league.import(file);
   fine.set_team("bay");
   league.send("own fine", fine);
-  league.import(front::fixtures_csv(source.fixtures(), false));
+  league.import(server::fixtures_csv(source.fixtures(), false));
   TeamWithdraw leave;
   leave.set_team("dun");
   league.send("leave", leave);
@@ -720,10 +720,10 @@ BOOST_AUTO_TEST_CASE(exports_name_pitches_and_deciders_and_a_copy_keeps_the_deci
   decider.set_decider(true);
   league.send("decider", decider);
   const auto list = league.fixtures();
-  const auto calendar = front::season_calendar(list, "ash", 0).value();
+  const auto calendar = server::season_calendar(list, "ash", 0).value();
   BOOST_TEST(calendar.find("LOCATION:Town Park\\, Pitch 2") != std::string::npos, calendar);
   BOOST_TEST(calendar.find("a decider") != std::string::npos, calendar);
-  const auto csv = front::fixtures_csv(list, false, {});
+  const auto csv = server::fixtures_csv(list, false, {});
   BOOST_TEST(csv.find("season_rules,pitch,decider") != std::string::npos, csv);
   BOOST_TEST(csv.find("Pitch 2,true") != std::string::npos, csv);
   BOOST_TEST(league.import(csv).is_empty());

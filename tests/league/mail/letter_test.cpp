@@ -2,9 +2,9 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "server/mail/subscription_key.hpp"
 #include "server/shared/email/header_text.hpp"
 #include "server/shared/email/letter.hpp"
-#include "server/mail/subscription_key.hpp"
 
 #include <array>
 #include <sstream>

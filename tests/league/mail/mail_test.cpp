@@ -21,7 +21,7 @@ namespace {
 
 constexpr const char* front_address = "https://league.test";
 
-nodes::mail_settings settings_for(const mail_server& server) {
+server::mail_settings settings_for(const mail_server& server) {
   auto out = mail_settings_for(server);
   out.name = "Sunday League";
   out.address = front_address;
@@ -37,7 +37,7 @@ front::front_configuration with_mail() {
 
 /// A league that sends mail, and its administrator.
 struct office {
-  explicit office(nodes::mail_settings settings, bool sends = true)
+  explicit office(server::mail_settings settings, bool sends = true)
     : node{sends ? with_mail() : front::front_configuration{}},
       boss{node.make_account("en/boss", LEAGUE_ADMINISTRATOR)} {
     if (sends)
@@ -224,7 +224,7 @@ BOOST_AUTO_TEST_CASE(a_password_goes_to_a_server_that_encrypts_and_no_letter_to_
     {"--tls", folder / "node-1.pem", folder / "node-1.key", "--user", "league", "pass"}};
   write_file(folder / "password", "pass\n");
   auto settings = settings_for(open);
-  settings.encryption = nodes::mail_encryption::starttls;
+  settings.encryption = server::mail_encryption::starttls;
   settings.ca = folder / "ca.pem";
   {
     office x{settings};

@@ -15,11 +15,11 @@ using mail::smtp_fault;
 
 namespace {
 
-nodes::mail_settings plain(int port) {
-  nodes::mail_settings out;
+server::mail_settings plain(int port) {
+  server::mail_settings out;
   out.server = "127.0.0.1";
   out.port = static_cast<uint16_t>(port);
-  out.encryption = nodes::mail_encryption::none;
+  out.encryption = server::mail_encryption::none;
   out.from = "office@league.test";
   out.address = "https://league.test";
   out.timeout_ms = 30'000;
@@ -71,7 +71,7 @@ BOOST_AUTO_TEST_CASE(a_refusal_is_for_good_and_another_failure_is_not) {
 BOOST_AUTO_TEST_CASE(nothing_is_said_to_a_server_that_does_not_encrypt) {
   mail_server server;
   auto settings = plain(server.port());
-  settings.encryption = nodes::mail_encryption::starttls;
+  settings.encryption = server::mail_encryption::starttls;
   const auto outcome = mail::smtp_connection{settings, never}.send(letter_to("jane@league.test"));
   BOOST_TEST((outcome.outcome == PUT_OFF));
   BOOST_TEST((outcome.fault == smtp_fault::server));

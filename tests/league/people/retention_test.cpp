@@ -71,7 +71,7 @@ struct small_league {
   }
 
   /// Restarts the node after `downtime_ms` as a server, whose effects follow the test's clock.
-  void serve(int64_t downtime_ms, std::optional<nodes::mail_settings> mail = {}) {
+  void serve(int64_t downtime_ms, std::optional<server::mail_settings> mail = {}) {
     jobs.reset();
     access.reset();
     served.reset();
@@ -128,7 +128,7 @@ struct small_league {
   Retention state() { return ask("retention.get", own); }
 
   size_t check() {
-    const auto erased = nodes::check_retention(*access, time, "sunday", state().months());
+    const auto erased = server::check_retention(*access, time, "sunday", state().months());
     BOOST_TEST_REQUIRE(erased.has_value(), (erased ? "" : erased.error().text.text()));
     return *erased;
   }

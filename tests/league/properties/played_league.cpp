@@ -538,7 +538,7 @@ void played_league::compare_transfers() {
 }
 
 void played_league::compare_store() {
-  auto audited = nodes::audit_store(node_.store());
+  auto audited = server::audit_store(node_.store());
   expect(audited && audited->size() == 1, "The store cannot be audited.");
   const auto& found = audited->front();
   for (auto& problem : found.problems)

@@ -50,7 +50,7 @@ struct lone_push_queue {
 } // namespace
 
 BOOST_AUTO_TEST_CASE(only_the_browsers_push_services_are_allowed_by_default) {
-  const nodes::push_settings settings;
+  const server::push_settings settings;
   for (const auto* url : {"https://fcm.googleapis.com/fcm/send/a:b", "https://web.push.apple.com/a",
                           "https://updates.push.services.mozilla.com/wpush/v2/a",
                           "https://wns2-ln2p.notify.windows.com/w/?token=a%2bb"})

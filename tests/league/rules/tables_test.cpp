@@ -94,7 +94,7 @@ std::string places(played_season& season) {
   std::string text;
   const auto table = season.table();
   for (auto& x : table.rows()) {
-    text.append(text.empty() ? "" : ", ").append(nodes::place_text(table, x)).append(" ");
+    text.append(text.empty() ? "" : ", ").append(server::place_text(table, x)).append(" ");
     text.append(x.team()).append(" ").append(std::to_string(x.points()));
   }
   return text;
@@ -113,7 +113,7 @@ SeasonUpdate split_in_halves(bool rounded_up) {
 }
 
 forecast::season_forecast forecast_of(const FixtureList& list) {
-  const auto material = nodes::to_forecast_material(list).value();
+  const auto material = server::to_forecast_material(list).value();
   forecast::forecast_question question;
   question.seasons = material.seasons;
   question.by = material.by;
@@ -289,7 +289,7 @@ BOOST_AUTO_TEST_CASE(a_title_decider_corrects_the_end_and_counts_for_nothing_els
   const auto settled = forecast_of(season.list());
   BOOST_TEST(settled.played == 6U);
   BOOST_TEST((title_chance(settled, 1).proved == forecast::certainty::certain));
-  const auto rounds = front::positions_json(season.list());
+  const auto rounds = server::positions_json(season.list());
   BOOST_TEST(rounds["rounds"].size() == 3U);
   BOOST_TEST(rounds["teams"][1]["team"] == "ash");
   BOOST_TEST(rounds["teams"][1]["places"] == nlohmann::json::array({2, 1, 2}));
@@ -350,7 +350,7 @@ BOOST_AUTO_TEST_CASE(a_split_is_the_same_whether_it_is_set_up_before_or_after_th
     play_home_wins(season, 7, 10);
     BOOST_TEST(season.completed.size() == (is_afterwards ? 2U : 1U));
     BOOST_TEST(season.completed.back().table(0).points() == 8);
-    const auto by_round = front::positions_json(season.list())["teams"][0]["points"];
+    const auto by_round = server::positions_json(season.list())["teams"][0]["points"];
     BOOST_TEST(by_round[2] == 9);
     BOOST_TEST(by_round.back() == 8);
   }

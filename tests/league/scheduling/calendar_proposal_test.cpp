@@ -18,7 +18,7 @@ BOOST_AUTO_TEST_CASE(days_times_and_breaks_are_inferred_from_the_fixtures) {
   *add_rule(season, HOME_DAY, {"a1"}).mutable_home_day() = match_day(5, {"19:45"});
   const auto draft = accept_draft(season);
   season.clear_calendar();
-  const auto inferred = nodes::working_calendar(season);
+  const auto inferred = server::working_calendar(season);
   BOOST_TEST(!actors::check_calendar(inferred));
   BOOST_TEST(inferred.start() == std::ranges::min(all_fixtures(season), {}, &Fixture::date).date());
   BOOST_TEST(inferred.end() == std::ranges::max(all_fixtures(season), {}, &Fixture::date).date());
@@ -39,11 +39,11 @@ BOOST_AUTO_TEST_CASE(a_calendar_that_only_closes_a_date_is_completed) {
   auto season = league_of({10});
   accept_draft(season);
   const auto complete = season.calendar().DebugString();
-  BOOST_TEST(nodes::working_calendar(season).DebugString() == complete);
+  BOOST_TEST(server::working_calendar(season).DebugString() == complete);
   season.clear_calendar();
   season.mutable_calendar()->set_revision(1);
   *season.mutable_calendar()->add_closed() = dates(sunday(3));
-  const auto inferred = nodes::working_calendar(season);
+  const auto inferred = server::working_calendar(season);
   BOOST_TEST(inferred.revision() == 1U);
   BOOST_TEST(inferred.start() == sunday(0));
   BOOST_TEST(covers(inferred.closed(), sunday(3)));
@@ -58,7 +58,7 @@ BOOST_AUTO_TEST_CASE(next_seasons_calendar_is_a_year_later_without_what_is_gone)
   add_rule(before, ALTERNATE_AT_HOME, {"a2", "a4"});
   auto season = league_of({3});
   season.clear_calendar();
-  const auto next = nodes::calendar_after(before, season, 1);
+  const auto next = server::calendar_after(before, season, 1);
   BOOST_TEST(!actors::check_calendar(next));
   BOOST_TEST(next.revision() == 0U);
   BOOST_TEST(next.start() == "2027-09-05");
@@ -74,7 +74,7 @@ BOOST_AUTO_TEST_CASE(christmas_and_new_year_keep_their_dates_in_later_seasons) {
   const auto moved = [](const DateRange& range, int years) {
     auto before = league_of({4});
     add_rule(before, MATCH_ON, {"a1", "a2"}, {range});
-    const auto next = nodes::calendar_after(before, league_of({4}), years).rules(0).dates(0);
+    const auto next = server::calendar_after(before, league_of({4}), years).rules(0).dates(0);
     return next.start() + ' ' + next.end();
   };
   BOOST_TEST(moved(dates("2026-12-26"), 1) == "2027-12-26 ");

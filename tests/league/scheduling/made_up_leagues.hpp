@@ -19,7 +19,7 @@ namespace touchline::testing::leagues {
 using texts = std::vector<std::string>;
 
 inline scheduling::date day_of(const std::string& text) {
-  return nodes::plan_date(text).value();
+  return server::plan_date(text).value();
 }
 
 inline std::string days_after(const std::string& date, int days) {
@@ -127,7 +127,7 @@ inline DraftRequest request_for(const LeagueSeason& season, uint32_t meetings, u
 
 /// Drafts, and stores the lists in the season.
 inline ScheduleDraft accept_draft(LeagueSeason& season, const DraftRequest& asked) {
-  const auto draft = nodes::draft_schedule(season, asked);
+  const auto draft = server::draft_schedule(season, asked);
   BOOST_TEST_REQUIRE(draft.has_value(), (draft ? "" : draft.error().text));
   for (const auto& list : draft->lists()) {
     auto& stored = *division_of(season, list.teams(0).team()).mutable_list();

@@ -13,9 +13,9 @@ namespace {
 
 const std::string sundays = "days: Sunday 10:30\nfrom: 6 September 2026\nuntil: 25 April 2027\n";
 
-nodes::drafted_list draft_of(const std::string& text, const nodes::wished_season& about,
-                             const std::string& today, uint64_t seed = 1) {
-  auto made = nodes::draft_list(text, about, day_of(today), {seed, 1'000'000, {}});
+server::drafted_list draft_of(const std::string& text, const server::wished_season& about,
+                              const std::string& today, uint64_t seed = 1) {
+  auto made = server::draft_list(text, about, day_of(today), {seed, 1'000'000, {}});
   BOOST_TEST_REQUIRE(made.has_value(), (made ? "" : made.error()));
   BOOST_TEST(timetable::is_playable(made->wishes, made->draft));
   return *made;
@@ -48,7 +48,7 @@ BOOST_AUTO_TEST_CASE(mending_changes_only_the_matches_that_it_reports) {
   for (const auto meetings : {2U, 4U}) {
     auto season = league_of({meetings == 2 ? 8U : 4U});
     accept_draft(season, meetings);
-    nodes::wished_season about;
+    server::wished_season about;
     about.now = season.divisions(0).list();
     about.closed = {{day_of("2026-12-20"), day_of("2027-01-10")}};
     for (const auto& x : about.now->teams()) {

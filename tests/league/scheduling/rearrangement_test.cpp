@@ -40,7 +40,7 @@ void appoint(LeagueSeason& season, const Fixture& match, const std::string& refe
 /// Rearranges, and applies the change to the season.
 Rearrangement rearrange(LeagueSeason& season, const std::string& today,
                         const RearrangeRequest& asked = {}) {
-  const auto found = nodes::rearrange_schedule(season, asked, day_of(today));
+  const auto found = server::rearrange_schedule(season, asked, day_of(today));
   BOOST_TEST_REQUIRE(found.has_value(), (found ? "" : found.error().text));
   int shown = 0;
   for (const auto& division : found->change().divisions())
@@ -151,7 +151,7 @@ BOOST_AUTO_TEST_CASE(a_named_match_gets_another_date_and_nothing_else_moves) {
   BOOST_TEST_REQUIRE(found.matches_size() == 1);
   BOOST_TEST(found.matches(0).after().date() == sunday(5));
   const auto refusal = [&](const RearrangeRequest& asked) {
-    return nodes::rearrange_schedule(season, asked, day_of(sunday(2))).error();
+    return server::rearrange_schedule(season, asked, day_of(sunday(2))).error();
   };
   BOOST_TEST(refusal(only(3)).text.starts_with("Team a1 v Team a3 cannot be rearranged"));
   BOOST_TEST((refusal(only(4)).code == NOT_FOUND));

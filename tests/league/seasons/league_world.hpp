@@ -121,8 +121,8 @@ public:
   size_t most_open_calls() const { return calls_.most_open(); }
 
   tl::expected<RolloverPlan, refusal> preview(const RolloverRequest& request) {
-    return nodes::plan_from_states([this](const std::string& x) { return entity_at(x).save(); },
-                                   request);
+    return server::plan_from_states([this](const std::string& x) { return entity_at(x).save(); },
+                                    request);
   }
 
   /// What the audit finds wrong once everything has been delivered, one sentence after another.
@@ -132,7 +132,7 @@ public:
     for (const auto& [address, entity] : entities_)
       if (!entity->save().empty())
         addresses.push_back(address);
-    const auto all = nodes::audit_states(
+    const auto all = server::audit_states(
       [this](const std::string& x) { return entity_at(x).save(); }, addresses, {});
     BOOST_TEST_REQUIRE(all.has_value());
     std::string text;

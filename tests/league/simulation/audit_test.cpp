@@ -26,6 +26,7 @@
 using namespace touchline;
 using namespace touchline::testing;
 using namespace touchline::nodes;
+using namespace touchline::server;
 
 namespace {
 

@@ -4,8 +4,8 @@
 
 #include "messages/league/competitions/seasons.hpp"
 #include "messages/runtime/accounts.hpp"
-#include "server/shared/reads/known_seasons.hpp"
 #include "server/history/minute_book.hpp"
+#include "server/shared/reads/known_seasons.hpp"
 #include "tests/support/actors/test_node.hpp"
 
 using namespace touchline;
@@ -44,10 +44,10 @@ FixtureListGenerate small_list() {
 }
 
 /// "ann: Ash v Elm finished 2-1. (fog)" for each entry.
-std::vector<std::string> lines_of(test_node& node, const nodes::minute_filter& wanted = {}) {
+std::vector<std::string> lines_of(test_node& node, const server::minute_filter& wanted = {}) {
   std::vector<std::string> out;
-  nodes::history_reader reader{node.runtime().store()};
-  auto minutes = nodes::read_minutes(reader, address, wanted);
+  server::history_reader reader{node.runtime().store()};
+  auto minutes = server::read_minutes(reader, address, wanted);
   BOOST_TEST_REQUIRE(minutes.has_value());
   for (auto& x : minutes->minutes)
     out.push_back(x.by.account() + ": " + x.text + (x.reason.empty() ? "" : " (" + x.reason + ')'));
@@ -93,15 +93,15 @@ BOOST_AUTO_TEST_CASE(a_season_has_a_minute_book) {
   BOOST_TEST(lines_of(node, {.team = "elm"}) == (std::vector{all[1], all[2], all[3]}),
              per_element());
   BOOST_TEST(lines_of(node, {.limit = 1}) == std::vector{all[3]}, per_element());
-  nodes::history_reader reader{node.runtime().store()};
-  auto last = nodes::read_minutes(reader, address, {.limit = 1});
+  server::history_reader reader{node.runtime().store()};
+  auto last = server::read_minutes(reader, address, {.limit = 1});
   BOOST_TEST(lines_of(node, {.before = {last->minutes.front().position}}).size() == 3u);
 }
 
 BOOST_AUTO_TEST_CASE(a_season_that_was_removed_or_only_asked_for_is_not_there) {
   test_node node;
   const auto& store = node.runtime().store();
-  auto seasons = [&] { return nodes::seasons_of(store, "sunday", 10).value(); };
+  auto seasons = [&] { return server::seasons_of(store, "sunday", 10).value(); };
   BOOST_TEST(node.ask("list", small_list()).ok());
   BOOST_TEST(node.settle());
   BOOST_TEST(seasons() == std::vector<std::string>{"2026-27"}, per_element());

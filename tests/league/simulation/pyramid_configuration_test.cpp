@@ -10,10 +10,10 @@ using namespace touchline::testing;
 
 namespace {
 
-tl::expected<nodes::pyramid_configuration, std::string> read(const std::string& text) {
+tl::expected<server::pyramid_configuration, std::string> read(const std::string& text) {
   work_folder folder;
   write_file(folder / "pyramid.conf", text);
-  return nodes::read_pyramid(folder / "pyramid.conf");
+  return server::read_pyramid(folder / "pyramid.conf");
 }
 
 /// The small pyramid with one change is refused with a sentence that has the expected words.
@@ -30,7 +30,7 @@ void refuses(const std::string& text, const std::string& by, const std::string& 
 } // namespace
 
 BOOST_AUTO_TEST_CASE(england_has_four_tiers_of_92_teams) {
-  auto x = nodes::read_pyramid(project_file("config/england.conf"));
+  auto x = server::read_pyramid(project_file("config/england.conf"));
   BOOST_TEST_REQUIRE(x.has_value(), x.error());
   BOOST_TEST_REQUIRE(x->pyramid.tiers_size() == 4);
   BOOST_TEST(x->pyramid.tiers(0).teams_size() == 20);
@@ -83,10 +83,10 @@ BOOST_AUTO_TEST_CASE(all_of_the_section_is_read) {
 
 BOOST_AUTO_TEST_CASE(a_file_that_is_none_is_refused) {
   work_folder folder;
-  auto missing = nodes::read_pyramid(folder / "nothing.conf");
+  auto missing = server::read_pyramid(folder / "nothing.conf");
   BOOST_TEST_REQUIRE(!missing.has_value());
   BOOST_TEST(missing.error().find("cannot be read") != std::string::npos, missing.error());
-  auto directory = nodes::read_pyramid(folder.path());
+  auto directory = server::read_pyramid(folder.path());
   BOOST_TEST_REQUIRE(!directory.has_value());
   auto nonsense = read("pyramid { {");
   BOOST_TEST_REQUIRE(!nonsense.has_value());

@@ -13,14 +13,14 @@ using namespace std::chrono;
 
 namespace {
 
-nodes::pyramid_configuration england() {
-  auto read = nodes::read_pyramid(project_file("config/england.conf"));
+server::pyramid_configuration england() {
+  auto read = server::read_pyramid(project_file("config/england.conf"));
   BOOST_TEST_REQUIRE(read.has_value(), read.error());
   return *read;
 }
 
-nodes::pyramid_configuration with_window(const std::string& start, const std::string& end,
-                                         const std::string& from, const std::string& to) {
+server::pyramid_configuration with_window(const std::string& start, const std::string& end,
+                                          const std::string& from, const std::string& to) {
   auto config = england();
   config.pyramid.set_start(start);
   config.pyramid.set_end(end);
@@ -32,14 +32,14 @@ nodes::pyramid_configuration with_window(const std::string& start, const std::st
   return config;
 }
 
-nodes::season_window only_window(const nodes::pyramid_configuration& config) {
-  auto windows = nodes::windows_of(config, *actors::days_of_season(config.pyramid, 2030));
+server::season_window only_window(const server::pyramid_configuration& config) {
+  auto windows = server::windows_of(config, *actors::days_of_season(config.pyramid, 2030));
   BOOST_TEST_REQUIRE(windows.size() == 1);
   return windows.front();
 }
 
-nodes::pyramid_model model_of(const nodes::pyramid_configuration& config, uint64_t seed) {
-  auto model = nodes::pyramid_model::make(config, seed);
+server::pyramid_model model_of(const server::pyramid_configuration& config, uint64_t seed) {
+  auto model = server::pyramid_model::make(config, seed);
   BOOST_TEST_REQUIRE(model.has_value(), model.error());
   return std::move(*model);
 }
@@ -74,7 +74,7 @@ BOOST_AUTO_TEST_CASE(a_window_may_run_over_the_turn_of_the_year) {
 BOOST_AUTO_TEST_CASE(windows_are_held_in_the_order_in_which_they_open) {
   auto config = england();
   std::swap(*config.rules.mutable_windows(0), *config.rules.mutable_windows(1));
-  auto windows = nodes::windows_of(config, *actors::days_of_season(config.pyramid, 2018));
+  auto windows = server::windows_of(config, *actors::days_of_season(config.pyramid, 2018));
   BOOST_TEST_REQUIRE(windows.size() == 2);
   BOOST_TEST(windows[0].number == 1);
   BOOST_TEST((windows[0].opens == 2018y / June / 10));
@@ -90,7 +90,7 @@ BOOST_AUTO_TEST_CASE(squads_follow_from_the_seed_and_every_player_is_in_one_of_t
     auto days = *actors::days_of_season(config.pyramid, 2018 + static_cast<int>(season));
     for (auto* x : {&a, &b, &other}) {
       x->begin_season(season, days.start);
-      for (auto& window : nodes::windows_of(config, days))
+      for (auto& window : server::windows_of(config, days))
         BOOST_TEST(!x->hold_window(window).empty());
     }
   }
@@ -130,7 +130,7 @@ BOOST_AUTO_TEST_CASE(draws_of_two_tiers_differ) {
 BOOST_AUTO_TEST_CASE(a_shoot_out_has_a_winner_and_ends_when_it_is_decided) {
   for (uint64_t fixture = 0; fixture < 2'000; ++fixture) {
     Score score;
-    nodes::draw_shoot_out({7, 3, fixture}, score);
+    server::draw_shoot_out({7, 3, fixture}, score);
     auto home = static_cast<int>(score.shootout_home());
     auto away = static_cast<int>(score.shootout_away());
     BOOST_TEST_REQUIRE(home != away);
@@ -139,7 +139,7 @@ BOOST_AUTO_TEST_CASE(a_shoot_out_has_a_winner_and_ends_when_it_is_decided) {
       BOOST_TEST(std::abs(home - away) == 1);
     BOOST_TEST(std::abs(home - away) <= 3);
     Score again;
-    nodes::draw_shoot_out({7, 3, fixture}, again);
+    server::draw_shoot_out({7, 3, fixture}, again);
     BOOST_TEST(again.SerializeAsString() == score.SerializeAsString());
   }
 }

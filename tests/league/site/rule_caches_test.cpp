@@ -38,7 +38,7 @@ tl::expected<int, front::problem> count_hidden(front::lookup_source& from,
                                                const std::string& address) {
   ++control().reads;
   const auto rules
-    = from.read_views({address}, [](view_reader& x) { return nodes::read_league_rules(x, "en"); });
+    = from.read_views({address}, [](view_reader& x) { return server::read_league_rules(x, "en"); });
   if (const auto step = std::exchange(control().meanwhile, {}))
     step();
   if (!rules || control().is_failing)
@@ -75,7 +75,7 @@ struct cached_league {
   }
 
   void catch_up() {
-    BOOST_TEST(nodes::read_league_rules(*runtime.views.reader(), "en").has_value());
+    BOOST_TEST(server::read_league_rules(*runtime.views.reader(), "en").has_value());
   }
 
   bool hide(const std::string& league = "en") const {
@@ -109,8 +109,8 @@ struct cached_league {
   std::unique_ptr<nodes::embedded_access> node = start_node(folder.path());
   testing::lagging_access access{*node};
   front::gateway runtime{access, node->key().value(), {}, {}};
-  front::lookup_cache cache{runtime, front::rule_cache_options()};
-  front::hosting_records hosting{runtime, cache};
+  front::lookup_cache cache{runtime, server::rule_cache_options()};
+  server::hosting_records hosting{runtime, cache};
 };
 
 } // namespace
@@ -168,7 +168,7 @@ BOOST_FIXTURE_TEST_CASE(the_lease_counts_from_the_start_of_a_read, cached_league
 }
 
 BOOST_FIXTURE_TEST_CASE(a_blocking_caller_gets_no_rules_beyond_their_lease, cached_league) {
-  const front::publications published{cache, hosting};
+  const server::publications published{cache, hosting};
   BOOST_TEST(published.wait_for_access("site/en").value().people.hidden_size() == 0);
   BOOST_TEST(hide());
   let_lease_end();
@@ -188,7 +188,7 @@ BOOST_FIXTURE_TEST_CASE(a_view_waits_for_a_store_that_is_slow, cached_league) {
   access.catches_up = true;
   access.is_behind = true;
   BOOST_TEST(hide());
-  const auto rules = nodes::read_league_rules(*runtime.views.reader(), "en");
+  const auto rules = server::read_league_rules(*runtime.views.reader(), "en");
   BOOST_TEST((rules && rules->people().hidden_size() == 1));
 }
 
@@ -209,7 +209,7 @@ BOOST_FIXTURE_TEST_CASE(a_failure_never_brings_a_changed_value_back, cached_leag
 }
 
 BOOST_FIXTURE_TEST_CASE(unknown_rules_withhold_everything, cached_league) {
-  const front::publications published{cache, hosting};
+  const server::publications published{cache, hosting};
   cache.close();
   BOOST_TEST(!published.wait_for_access("site/en").has_value());
   const auto rules = published.wait_for("site/en");

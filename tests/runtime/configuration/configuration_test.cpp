@@ -14,6 +14,7 @@
 #include <thread>
 
 using namespace touchline::nodes;
+using namespace touchline::server;
 
 namespace {
 

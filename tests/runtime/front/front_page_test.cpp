@@ -381,14 +381,14 @@ BOOST_AUTO_TEST_CASE(the_last_places_are_those_of_the_table_and_a_late_match_cou
   *list.add_fixtures() = match(2, "Matchday 1", "c", "d");
   *list.add_fixtures() = played(match(3, "Matchday 2", "b", "c"), 3, 0);
   *list.add_fixtures() = match(4, "Matchday 3", "d", "a");
-  auto before = front::positions_json(list);
+  auto before = server::positions_json(list);
   BOOST_TEST(before["season_rounds"] == 3);
   BOOST_TEST(before["rounds"].size() == 2);
   BOOST_TEST(places_of(before, "a") == json::array({1, 2}));
   BOOST_TEST(places_of(before, "b") == json::array({4, 1}));
   // The match of the first round is played last.
   *list.mutable_fixtures(1) = played(list.fixtures(1), 0, 5);
-  auto after = front::positions_json(list);
+  auto after = server::positions_json(list);
   BOOST_TEST(after["rounds"].size() == 2);
   BOOST_TEST(places_of(after, "d") == json::array({1, 1}));
   BOOST_TEST(after["teams"][0]["team"] == "d");
@@ -398,10 +398,10 @@ BOOST_AUTO_TEST_CASE(the_last_places_are_those_of_the_table_and_a_late_match_cou
 BOOST_AUTO_TEST_CASE(a_season_without_results_or_with_unknown_rules_has_no_rounds) {
   auto list = of_teams({"a", "b"});
   *list.add_fixtures() = match(1, "Matchday 1", "a", "b");
-  BOOST_TEST(front::positions_json(list)["rounds"].empty());
+  BOOST_TEST(server::positions_json(list)["rounds"].empty());
   *list.mutable_fixtures(0) = played(list.fixtures(0), 1, 1);
   list.mutable_rules()->set_rule_set("nowhere");
-  BOOST_TEST(front::positions_json(list)["teams"].empty());
+  BOOST_TEST(server::positions_json(list)["teams"].empty());
 }
 
 // -- the cluster ----------------------------------------------------------------------------------

@@ -35,6 +35,7 @@
 
 using namespace touchline;
 using namespace touchline::front;
+using namespace touchline::server;
 
 BOOST_AUTO_TEST_SUITE(circuit_breakers)
 

@@ -9,6 +9,7 @@
 #include <map>
 
 using namespace touchline::shell;
+using namespace touchline::server;
 
 namespace {
 

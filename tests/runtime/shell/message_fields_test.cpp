@@ -11,6 +11,7 @@
 
 using namespace touchline;
 using namespace touchline::nodes;
+using namespace touchline::server;
 
 namespace {
 
@@ -135,7 +136,7 @@ BOOST_AUTO_TEST_CASE(every_example_in_the_help_is_a_valid_message) {
   for (auto& info : catalogue_data::messages()) {
     if (!may_be_typed(info))
       continue;
-    auto example = std::string{shell::example_of(info.name)};
+    auto example = std::string{server::example_of(info.name)};
     if (example.empty())
       continue;
     auto words = shell::split_words(example);

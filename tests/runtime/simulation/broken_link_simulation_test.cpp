@@ -10,6 +10,7 @@
 #include <spdlog/spdlog.h>
 
 using namespace touchline::simulated;
+using namespace touchline::server;
 
 BOOST_AUTO_TEST_CASE(service_returns_during_the_fault_only_if_nodes_relay) {
   spdlog::set_level(spdlog::level::off);

@@ -14,6 +14,7 @@ namespace {
 
 using namespace touchline;
 using namespace touchline::simulated;
+using namespace touchline::server;
 
 constexpr int64_t command_interval = 50 * millisecond;
 constexpr uint64_t seeds = 5;

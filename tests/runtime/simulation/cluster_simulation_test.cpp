@@ -14,6 +14,7 @@ namespace {
 
 using namespace touchline;
 using namespace touchline::simulated;
+using namespace touchline::server;
 
 /// Three nodes, and clients that play a league on them.
 struct played_cluster {

@@ -10,11 +10,11 @@
 
 namespace touchline::testing {
 
-inline nodes::mail_settings mail_settings_for(const mail_server& server) {
-  nodes::mail_settings out;
+inline server::mail_settings mail_settings_for(const mail_server& server) {
+  server::mail_settings out;
   out.server = "127.0.0.1";
   out.port = static_cast<uint16_t>(server.port());
-  out.encryption = nodes::mail_encryption::none;
+  out.encryption = server::mail_encryption::none;
   out.from = "office@league.test";
   out.address = "https://league.test";
   out.letters_per_minute = 6'000;
@@ -24,8 +24,8 @@ inline nodes::mail_settings mail_settings_for(const mail_server& server) {
 /// They run until it is destroyed. All but email need the node's local socket.
 class league_jobs {
 public:
-  explicit league_jobs(nodes::cluster_node& node, std::optional<nodes::mail_settings> mail = {}) {
-    config_.application.emplace<nodes::league_settings>().mail = std::move(mail);
+  explicit league_jobs(nodes::cluster_node& node, std::optional<server::mail_settings> mail = {}) {
+    config_.application.emplace<server::league_settings>().mail = std::move(mail);
     tasks_.emplace(node, config_, 0U, std::nullopt);
   }
 

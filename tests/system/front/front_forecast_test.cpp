@@ -137,7 +137,7 @@ BOOST_FIXTURE_TEST_CASE(a_question_is_refused_in_a_sentence_when_it_is_wrong_or_
   BOOST_TEST(ask(port(1), "GET", "/v1/leagues/de.1/seasons/1900/forecast", shown()).status == 404);
 
   std::vector<std::unique_ptr<http_client>> askers;
-  for (size_t seed = 0; seed < 2 * nodes::max_waiting_forecasts; ++seed) {
+  for (size_t seed = 0; seed < 2 * server::max_waiting_forecasts; ++seed) {
     askers.push_back(std::make_unique<http_client>(port(1)));
     BOOST_TEST_REQUIRE(askers.back()->send(
       std::string{"GET "} + season + "/forecast?runs=2000&seed=" + std::to_string(seed)

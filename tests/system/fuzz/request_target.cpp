@@ -148,7 +148,7 @@ void answer(const front::http_request& request) {
   static const front::route_table routes;
   static const nodes::identity_key key{std::array<unsigned char, nodes::identity_key_bytes>{}};
   front::client_address(proxies, request.peer, request.header("x-forwarded-for"));
-  front::prefers_csv(request.header("accept"));
+  server::prefers_csv(request.header("accept"));
   if (auto token = request.header("authorization"); !token.empty())
     must(!nodes::read_token(key, token, 0), "a token that nobody signed is refused");
   if (request.path == "/v1/events") {
@@ -159,11 +159,11 @@ void answer(const front::http_request& request) {
            "the id of an event is written as it was read");
   }
   if (request.path == "/v1/imports") {
-    if (auto asked = front::read_import_parameters(request); !asked) {
+    if (auto asked = server::read_import_parameters(request); !asked) {
       check_problem(asked.error());
     } else {
       asked->request.bytes = request.body;
-      const nodes::import_job job{std::move(asked->request)};
+      const server::import_job job{std::move(asked->request)};
       must(job.refused() || !job.seasons().empty(), "a file is refused or has a season");
     }
   }

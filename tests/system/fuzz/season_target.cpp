@@ -52,7 +52,7 @@ std::string spreadsheet_of(uint8_t how, std::string_view input) {
   return bytes;
 }
 
-void check(const nodes::season_update& update) {
+void check(const server::season_update& update) {
   must(!check_key("", update.league), "a league that is imported has a key");
   must(!check_key("", update.season), "a season that is imported has a key");
   const auto check_text
@@ -66,33 +66,33 @@ void check(const nodes::season_update& update) {
     std::visit(check_text, x.message);
 }
 
-void check(nodes::import_job& job) {
+void check(server::import_job& job) {
   must(!job.seasons().empty(), "a file that is not refused has a season");
   for (auto& x : job.seasons()) {
-    const auto target = nodes::target_of(x.file, x.choice);
+    const auto target = server::target_of(x.file, x.choice);
     must(target.has_value(), "every season of a file goes somewhere");
     if (target && !x.file.cup) {
-      x.plan = nodes::plan_update(x.file, *target, {}, x.choice, "file");
+      x.plan = server::plan_update(x.file, *target, {}, x.choice, "file");
       check(x.plan);
     }
   }
-  const auto account = nodes::account_for_rows(job.planned());
+  const auto account = server::account_for_rows(job.planned());
   auto rows = account.imported;
   for (const auto& x : account.left_out) {
     rows += x.rows.size();
     must(x.reason.code() != "import.row-without-match", "a row that is left out has a reason");
   }
   must(rows == account.read, "every row is imported or left out");
-  must(!nodes::interpretation_text(job).empty(), "the interpretation can be shown");
-  for (const auto& x : nodes::check_outcome(job.planned()))
+  must(!server::interpretation_text(job).empty(), "the interpretation can be shown");
+  for (const auto& x : server::check_outcome(job.planned()))
     must(!x.text.empty(), "a finding is a sentence");
-  must(nodes::grid_json(job).at("rows").size() == account.grid.size(), "the grid has every row");
-  must(count_code_points(nodes::grid_csv(job)).has_value(), "the grid's copy is UTF-8");
+  must(server::grid_json(job).at("rows").size() == account.grid.size(), "the grid has every row");
+  must(count_code_points(server::grid_csv(job)).has_value(), "the grid's copy is UTF-8");
 }
 
 /// Takes the options from a query string, and ignores those that are not valid.
-nodes::import_request request_of(std::string_view query, std::string_view bytes) {
-  nodes::import_request out{.bytes = std::string{bytes}};
+server::import_request request_of(std::string_view query, std::string_view bytes) {
+  server::import_request out{.bytes = std::string{bytes}};
   for (const auto& [name, value] : front::query_parameters(query).value_or(
          std::vector<std::pair<std::string, std::string>>{})) {
     if (check_name("", value))
@@ -102,7 +102,7 @@ nodes::import_request request_of(std::string_view query, std::string_view bytes)
     else if (name == "name")
       out.choice.reading.name = value;
     else if (const auto about = league::topic_called(name))
-      nodes::add_option_value(*about, value, out.choice);
+      server::add_option_value(*about, value, out.choice);
   }
   return out;
 }
@@ -115,7 +115,7 @@ nlohmann::json some_matches(size_t count) {
   return season;
 }
 
-nodes::import_request request_of(std::string_view input) {
+server::import_request request_of(std::string_view input) {
   const auto how = take_choice(input);
   if (how == of_named_csv) {
     // The options are the first line.
@@ -137,7 +137,7 @@ nodes::import_request request_of(std::string_view input) {
 /// Checks that a seed gets past the recognition of its format.
 std::string importable(uint8_t how, const std::vector<std::string>& parts) {
   auto seed = chosen(how, join_parts(parts));
-  must(!nodes::import_job{request_of(seed)}.refused(), "a seed can be imported");
+  must(!server::import_job{request_of(seed)}.refused(), "a seed can be imported");
   return seed;
 }
 
@@ -198,7 +198,7 @@ constexpr const char* profile_seed = R"({"profiles": {"own": {"title": "Own",
 } // namespace
 
 void take(std::string_view input) {
-  nodes::import_job job{request_of(input)};
+  server::import_job job{request_of(input)};
   if (const auto& refused = job.refused())
     must(!refused->why.text.empty() && count_code_points(refused->why.text).has_value(),
          "a refusal is a sentence");

@@ -26,7 +26,7 @@ void take_configuration(std::string_view text) {
   nodes::read_configuration(*file);
   front::read_front(*file, 2);
   if (file->settings().contains("pyramid"))
-    nodes::read_pyramid(*file);
+    server::read_pyramid(*file);
   for (auto& x : file->mistakes())
     must(!x.text.empty(), "a mistake is a sentence");
   file->first_problem();
