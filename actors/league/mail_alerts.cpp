@@ -38,21 +38,4 @@ MailItem& mail_alerts::to_administrators(MailItem::Topic topic, uint32_t number)
   return item;
 }
 
-Fixture arrangement_of(const Fixture& match) {
-  Fixture out;
-  out.set_home(match.home());
-  out.set_away(match.away());
-  out.set_date(match.date());
-  out.set_time(match.time());
-  out.set_ground(match.ground());
-  out.set_ground_id(match.ground_id());
-  out.set_pitch(match.pitch());
-  out.set_state(match.state());
-  return out;
-}
-
-bool has_same_arrangement(const Fixture& a, const Fixture& b) {
-  return arrangement_of(a).SerializeAsString() == arrangement_of(b).SerializeAsString();
-}
-
 } // namespace touchline::actors

@@ -35,10 +35,4 @@ private:
   MailAlert alert_;
 };
 
-/// What an email about a change says that a match was: its teams, date, time, ground and state.
-Fixture arrangement_of(const Fixture& match);
-
-/// Whether two versions of a match have the same `arrangement_of`.
-bool has_same_arrangement(const Fixture& a, const Fixture& b);
-
 } // namespace touchline::actors

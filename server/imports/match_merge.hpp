@@ -29,17 +29,6 @@ MatchSlot to_match_slot(const league::match_slot& slot);
 /// `slot` with the parts that `stated` has. Another ground brings its own pitch, or none.
 MatchSlot with_stated(MatchSlot slot, const MatchSlot& stated);
 
-/// Sets the slot and the round of a Fixture, a FixtureAdd or a FixtureUpdate.
-template <class Match>
-void put_slot(const MatchSlot& slot, Match& to) {
-  to.set_date(slot.date());
-  to.set_time(slot.time());
-  to.set_round(slot.round());
-  to.set_ground(slot.ground());
-  to.set_ground_id(slot.ground_id());
-  to.set_pitch(slot.pitch());
-}
-
 /// A match's slot, with the date that it had if it is postponed.
 MatchSlot last_slot(const Fixture& match);
 

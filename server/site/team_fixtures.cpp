@@ -1,6 +1,6 @@
 #include "server/site/team_fixtures.hpp"
 
-#include "actors/league/cups/cup_model.hpp"
+#include "actors/league/match_copies.hpp"
 #include "messages/league/administration/leagues.hpp"
 #include "messages/league/competitions/cup_links.hpp"
 #include "messages/league/matches/match_rules.hpp"
@@ -38,14 +38,6 @@ Grant grant_of_maker(const AccountDetails& maker) {
   return out;
 }
 
-/// Says whether a match takes place, and nothing about its outcome.
-FixtureState shared_state_of(const Fixture& match, const SeasonRules& rules) {
-  if (actors::is_superseded(match))
-    return REMOVED;
-  return match.state() == AWARDED || (is_open(match) && is_struck(rules, match)) ? VOID
-                                                                                 : match.state();
-}
-
 /// The fields of a competition that a link may show.
 FixtureList shared_list_of(const FixtureList& list, const std::string& team,
                            const PeopleRules& people) {
@@ -66,18 +58,8 @@ FixtureList shared_list_of(const FixtureList& list, const std::string& team,
   for (const auto& match : list.fixtures()) {
     if (match.home() != team && match.away() != team)
       continue;
-    auto& copy = *out.add_fixtures();
-    copy.set_number(match.number());
-    copy.set_revision(match.revision());
-    copy.set_round(match.round());
-    copy.set_date(match.date());
-    copy.set_time(match.time());
-    copy.set_home(match.home());
-    copy.set_away(match.away());
-    copy.set_state(shared_state_of(match, list.rules()));
-    copy.set_postponed_from(match.postponed_from());
+    auto& copy = *out.add_fixtures() = actors::match_for_link(list.rules(), match);
     copy.set_ground(without_struck(match.ground(), people));
-    copy.set_pitch(match.pitch());
   }
   return out;
 }
@@ -127,20 +109,13 @@ front::problem shared_team_left() {
 void add_shared_match(const calendar_part& part, const Fixture& match, const std::string& team,
                       TeamFixtures& out) {
   const auto& list = part.list;
-  auto& x = *out.add_matches();
+  auto& x = *out.add_matches() = actors::to_link_match(match);
   x.set_competition(list.league_name());
   x.set_cup(list.rules().cup());
-  x.set_round(match.round());
-  x.set_date(match.date());
-  x.set_time(match.time());
   x.set_home_name(team_name_in(list.teams(), match.home()));
   x.set_away_name(team_name_in(list.teams(), match.away()));
   x.set_at_home(match.home() == team);
-  x.set_state(match.state());
-  if (match.state() == POSTPONED)
-    x.set_postponed_from(match.postponed_from());
   x.set_ground(ground_of(match, part));
-  x.set_pitch(match.pitch());
   if (const auto address = part.addresses.find(x.ground()); address != part.addresses.end())
     x.set_address(address->second);
 }

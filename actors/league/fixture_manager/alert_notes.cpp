@@ -4,7 +4,7 @@
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/local_date.hpp"
-#include "actors/league/mail_alerts.hpp"
+#include "actors/league/match_copies.hpp"
 #include "actors/league/match_values.hpp"
 #include "actors/league/push/push_limits.hpp"
 #include "messages/league/matches/match_rules.hpp"
@@ -27,7 +27,7 @@ const Fixture* announced_match(const outgoing_message& sent) {
 }
 
 bool deserves_alert(const Fixture& before, const Fixture& after, const std::string& first_day) {
-  if (has_same_arrangement(before, after) && has_same_score(before, after))
+  if (has_same_score(before, after) && has_same_arrangement(before, after))
     return false;
   // A match that gets its first date has not moved.
   if (before.state() == SCHEDULED && before.date().empty() && !after.has_score())

@@ -6,6 +6,7 @@
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
 #include "actors/league/season_phrases.hpp"
+#include "messages/league/matches/match_rules.hpp"
 
 #include <algorithm>
 #include <map>
@@ -38,13 +39,7 @@ std::optional<refusal> check_changeable(const state& now, const Fixture& match) 
 /// What is wrong with one requested change, whatever the state of its match.
 std::optional<phrase> check_match_change(const state& now, const Fixture& match,
                                          const MatchChange& change) {
-  MatchSlot slot;
-  slot.set_date(change.date());
-  slot.set_time(change.time());
-  slot.set_ground(change.ground());
-  slot.set_ground_id(change.ground_id());
-  slot.set_pitch(change.pitch());
-  if (auto wrong = check_slot(now, slot))
+  if (auto wrong = check_slot(now, slot_of(change)))
     return wrong;
   const auto is_dated = !change.date().empty() || !change.time().empty();
   if (change.postpone() ? is_dated || change.make_void() : is_dated && change.make_void())

@@ -4,8 +4,8 @@
 #include "actors/league/cups/cup_schedule.hpp"
 #include "actors/league/fixture_manager/division.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
-#include "actors/league/fixture_manager/meetings.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
+#include "actors/league/match_copies.hpp"
 #include "actors/league/scorers.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/season_rules.hpp"
@@ -24,58 +24,6 @@ namespace {
 
 using event = FixtureManagerEvent;
 using state = FixtureManagerState;
-
-/// Adds what decides whether a match counts towards a suspension or a tally of yellow cards. The
-/// match of a merged duplicate does not, because it is listed for the real team too.
-void add_discipline_facts(const SeasonRules& rules, const Fixture& match, Fixture& out) {
-  if (match.stage() == 0)
-    out.set_round(match.round());
-  if (is_played_surplus(match)
-      || (is_superseded(match) && match.state() == VOID && match.has_former_score()))
-    *out.mutable_former_score() = match.former_score();
-  if (!match.has_score())
-    return;
-  if (match.cause() == TEAM_WITHDREW)
-    out.set_cause(TEAM_WITHDREW);
-  const auto is_duplicate = [&match](const Merger& x) {
-    return x.duplicate() == match.home() || x.duplicate() == match.away();
-  };
-  if (is_struck(rules, match) && std::ranges::none_of(rules.mergers(), is_duplicate))
-    *out.mutable_former_score() = match.score();
-}
-
-/// Where and when a match is played, and how it ended: all that reports hang on.
-Fixture match_for_desk(const state& now, const Fixture& match, const header& head) {
-  const auto told = as_told(match);
-  Fixture result;
-  if (head.allows(4))
-    add_discipline_facts(now.rules(), told, result);
-  result.set_number(told.number());
-  result.set_home(told.home());
-  result.set_away(told.away());
-  result.set_date(told.date());
-  result.set_time(told.time());
-  result.set_ground(told.ground());
-  result.set_ground_id(told.ground_id());
-  result.set_pitch(told.pitch());
-  result.set_play_off(told.play_off());
-  result.set_decider(told.decider());
-  result.set_stage(told.stage());
-  result.set_tie(told.tie());
-  result.set_group(told.group());
-  result.set_leg(told.leg());
-  if (is_superseded(told))
-    result.set_cause(told.cause());
-  result.set_revision(told.revision());
-  if (is_struck(now.rules(), told)) {
-    result.set_state(VOID);
-    return result;
-  }
-  result.set_state(told.state());
-  if (told.has_score())
-    *result.mutable_score() = told.score();
-  return result;
-}
 
 bool is_same(const google::protobuf::Message& a, const google::protobuf::Message& b) {
   return a.SerializeAsString() == b.SerializeAsString();
@@ -143,9 +91,9 @@ DeskNews news_between(const state& before, const state& after, const header& hea
   result.set_league(after.league());
   result.set_season(after.season());
   for (int i = 0; i < after.fixtures_size(); ++i)
-    if (auto match = match_for_desk(after, after.fixtures(i), head);
+    if (auto match = match_for_desk(after.rules(), after.fixtures(i), head);
         i >= before.fixtures_size()
-        || !is_same(match, match_for_desk(before, before.fixtures(i), head)))
+        || !is_same(match, match_for_desk(before.rules(), before.fixtures(i), head)))
       *result.add_fixtures() = std::move(match);
   if (has_league_shoot_outs(before.rules()) != has_league_shoot_outs(after.rules()))
     result.set_shootouts(has_league_shoot_outs(after.rules()));
@@ -174,7 +122,7 @@ DeskNews news_of_result(const state& before, const event& fact, const header& he
   DeskNews result;
   result.set_league(before.league());
   result.set_season(before.season());
-  *result.add_fixtures() = match_for_desk(before, match, head);
+  *result.add_fixtures() = match_for_desk(before.rules(), match, head);
   if (head.allows(4))
     result.set_time_zone(std::string{season_time_zone(before)});
   return result;
@@ -256,7 +204,7 @@ decided<event> fixture_manager::decide(const state& now, const ScorersSettle& me
   ScorersUpdate update;
   update.set_league(message.league());
   update.set_season(message.season());
-  *update.mutable_fixture() = match_for_desk(now, **found, head);
+  *update.mutable_fixture() = match_for_desk(now.rules(), **found, head);
   *update.mutable_teams() = message.teams();
   *update.mutable_goals() = message.goals();
   return decision<event>{}.send(std::move(update));

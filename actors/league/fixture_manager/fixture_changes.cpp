@@ -5,6 +5,7 @@
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
 #include "actors/league/fixture_manager/season_room.hpp"
+#include "actors/league/match_copies.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/season_rules.hpp"
 #include "messages/runtime/text.hpp"
@@ -188,14 +189,7 @@ template <class Message>
 std::optional<phrase> check_place(const state& now, const Message& message) {
   if (auto wrong = check_decision(message.reason(), {}))
     return wrong;
-  MatchSlot slot;
-  slot.set_date(message.date());
-  slot.set_time(message.time());
-  slot.set_round(message.round());
-  slot.set_ground(message.ground());
-  slot.set_ground_id(message.ground_id());
-  slot.set_pitch(message.pitch());
-  return check_slot(now, slot);
+  return check_slot(now, slot_of(message));
 }
 
 void take_place(const FixtureUpdate& message, Fixture& to) {
@@ -369,8 +363,7 @@ decided<event> fixture_manager::decide(const state& now, const FixtureAdd& messa
     return tl::unexpected{*missing};
   if (auto wrong = check_is_division(now))
     return tl::unexpected{*wrong};
-  Fixture added;
-  added.set_decider(message.decider());
+  auto added = to_added_match(message);
   if (auto over = check_match_decidable(now, added))
     return tl::unexpected{*over};
   for (auto& team : {message.home(), message.away()})
@@ -385,14 +378,6 @@ decided<event> fixture_manager::decide(const state& now, const FixtureAdd& messa
   if (auto wrong = check_match_room(now.fixtures_size(), 1))
     return refuse(INVALID_ARGUMENT, *wrong);
   added.set_number(static_cast<uint32_t>(now.fixtures_size()) + 1);
-  added.set_home(message.home());
-  added.set_away(message.away());
-  added.set_date(message.date());
-  added.set_time(message.time());
-  set_venue(added, message.ground(), message.ground_id(), message.pitch());
-  added.set_round(message.round().empty() && message.decider() ? "Decider" : message.round());
-  added.set_reason(message.reason());
-  added.set_state(message.date().empty() ? POSTPONED : SCHEDULED);
   const auto is_twin
     = [&added](auto& x) { return x.decider() && is_open(x) && has_same_teams(x, added); };
   if (added.decider() && std::ranges::any_of(now.fixtures(), is_twin))

@@ -5,7 +5,7 @@
 #include "actors/league/fixture_manager/imported_rules.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
 #include "actors/league/fixture_manager/play_offs.hpp"
-#include "actors/league/mail_alerts.hpp"
+#include "actors/league/match_copies.hpp"
 #include "actors/league/old_records.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/season_rules.hpp"

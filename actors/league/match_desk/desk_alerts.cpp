@@ -1,6 +1,7 @@
 #include "actors/league/match_desk/desk_alerts.hpp"
 
 #include "actors/league/mail_alerts.hpp"
+#include "actors/league/match_copies.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
 #include "actors/league/match_desk/referee_reports.hpp"
 #include "actors/league/match_desk/suspensions.hpp"

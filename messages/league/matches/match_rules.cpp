@@ -109,17 +109,6 @@ std::string venue_text(const Fixture& match, std::string_view home_ground) {
   return text + match.pitch();
 }
 
-MatchSlot slot_of(const Fixture& match) {
-  MatchSlot slot;
-  slot.set_date(match.date());
-  slot.set_time(match.time());
-  slot.set_round(match.round());
-  slot.set_ground(match.ground());
-  slot.set_ground_id(match.ground_id());
-  slot.set_pitch(match.pitch());
-  return slot;
-}
-
 std::pair<std::string, std::string> listed_teams(const Fixture& match) {
   return match.reversed() ? std::pair{match.away(), match.home()}
                           : std::pair{match.home(), match.away()};

@@ -73,8 +73,37 @@ std::string match_title(const google::protobuf::RepeatedPtrField<TeamRef>& teams
 /// neither is known.
 std::string venue_text(const Fixture& match, std::string_view home_ground = {});
 
-/// When and where a match is played now.
-MatchSlot slot_of(const Fixture& match);
+/// A Fixture, or a command that adds or moves one.
+template <class Match>
+concept has_match_slot = requires(const Match& x) {
+  x.pitch();
+};
+
+/// When and where a match is played, or where a command puts it.
+template <has_match_slot Match>
+MatchSlot slot_of(const Match& match) {
+  MatchSlot slot;
+  slot.set_date(match.date());
+  slot.set_time(match.time());
+  // A MatchChange cannot change the round.
+  if constexpr (requires { match.round(); })
+    slot.set_round(match.round());
+  slot.set_ground(match.ground());
+  slot.set_ground_id(match.ground_id());
+  slot.set_pitch(match.pitch());
+  return slot;
+}
+
+/// The reverse of `slot_of`.
+template <has_match_slot Match>
+void put_slot(const MatchSlot& slot, Match& match) {
+  match.set_date(slot.date());
+  match.set_time(slot.time());
+  match.set_round(slot.round());
+  match.set_ground(slot.ground());
+  match.set_ground_id(slot.ground_id());
+  match.set_pitch(slot.pitch());
+}
 
 /// The home and away team as the posted list has them, before any reversal.
 std::pair<std::string, std::string> listed_teams(const Fixture& match);

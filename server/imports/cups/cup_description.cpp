@@ -1,4 +1,5 @@
 // A file's cup in the catalogue's terms. Declared in cup_import_plan.hpp.
+#include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
 #include "server/imports/cups/cup_import_plan.hpp"
 #include "server/imports/import_rules.hpp"

@@ -1,4 +1,6 @@
 // The fixture list that adds and moves a division's matches. Declared in update_draft.hpp.
+#include "actors/league/match_copies.hpp"
+#include "messages/league/matches/match_rules.hpp"
 #include "server/imports/divisions/update_draft.hpp"
 #include "server/imports/match_merge.hpp"
 
@@ -39,13 +41,7 @@ public:
       out_.opening.emplace_back(std::move(list_));
     for (auto* x : alone) {
       x->set_number(++number_);
-      FixtureAdd message;
-      message.set_home(x->home());
-      message.set_away(x->away());
-      message.set_decider(x->decider());
-      message.set_reason(x->reason());
-      put_slot(slot_of(*x), message);
-      out_.opening.emplace_back(std::move(message));
+      out_.opening.emplace_back(actors::to_fixture_add(*x));
     }
   }
 

@@ -1,5 +1,6 @@
 // Decides which matches of a division a file adds, replaces, merges or skips. Declared in
 // update_draft.hpp.
+#include "messages/league/matches/match_rules.hpp"
 #include "server/imports/cups/cup_matching.hpp"
 #include "server/imports/divisions/season_split.hpp"
 #include "server/imports/divisions/update_draft.hpp"

@@ -1,6 +1,6 @@
 # Match rules, and changes to several matches.
 touchline_tests(matches_tests
-  TESTS batch_changes_test match_rules_test meetings_test old_records_test season_calendar_test
+  TESTS batch_changes_test match_copies_test match_rules_test meetings_test old_records_test season_calendar_test
   LINKS touchline_installed_league)
 
 touchline_node_test(match_routes_test match_routes_test.mjs)
