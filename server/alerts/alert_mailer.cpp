@@ -10,6 +10,7 @@
 #include "server/alerts/alert_file.hpp"
 #include "server/shared/email/smtp_connection.hpp"
 #include "server/shared/settings/league_settings.hpp"
+#include "touchline/retry_policy.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -192,8 +193,9 @@ private:
   bool is_paused(int64_t now_ms) const {
     if (state_.attempts == 0 || now_ms < state_.attempted_ms)
       return false;
-    const auto factor = int64_t{1} << std::min(state_.attempts - 1, max_retry_doublings);
-    return now_ms - state_.attempted_ms < factor * settings_.alerts->delay_ms;
+    const auto first_ms = settings_.alerts->delay_ms;
+    const retry_policy pauses{first_ms, first_ms << max_retry_doublings};
+    return now_ms - state_.attempted_ms < pauses.delay_ms(state_.attempts);
   }
 
   void send() {

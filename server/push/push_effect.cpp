@@ -7,6 +7,7 @@
 #include "nodes/security/web_push.hpp"
 #include "server/push/push_target.hpp"
 #include "touchline/effect.hpp"
+#include "touchline/retry_policy.hpp"
 #include "touchline/time.hpp"
 
 #include <nlohmann/json.hpp>
@@ -82,9 +83,8 @@ public:
     for (const auto& [service, status] : problems_)
       spdlog::warn("the push service {} did not accept an alert: {}", service,
                    status == 0 ? "no response" : "status " + std::to_string(status));
-    const auto backoff_ms
-      = std::min(first_push_retry_ms << std::min(request.retries(), 20U), max_push_retry_ms);
-    outcome_.set_retry_ms(time_.now_ms() + backoff_ms);
+    constexpr retry_policy retries{first_push_retry_ms, max_push_retry_ms};
+    outcome_.set_retry_ms(time_.now_ms() + retries.delay_ms(uint64_t{request.retries()} + 1));
     metrics_.deferred->inc(outcome_.deferred_size());
     metrics_.expired->inc(outcome_.ended_size());
     return outcome_;
