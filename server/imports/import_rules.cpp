@@ -1,7 +1,7 @@
 #include "server/imports/import_rules.hpp"
 
+#include "actors/league/compatibility/old_records.hpp"
 #include "actors/league/fixture_manager/departures.hpp"
-#include "actors/league/old_records.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/files/checks/plan_check.hpp"
 #include "league/files/file_errors.hpp"

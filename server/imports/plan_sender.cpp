@@ -1,7 +1,7 @@
 #include "server/imports/plan_sender.hpp"
 
+#include "actors/league/compatibility/old_records.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
-#include "actors/league/old_records.hpp"
 #include "league/files/season_label.hpp"
 #include "messages/league/matches/calendars.hpp"
 #include "server/imports/reports/report_phrases.hpp"

@@ -1,7 +1,7 @@
 #include "server/imports/rehearsal.hpp"
 
+#include "actors/league/compatibility/old_records.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
-#include "actors/league/old_records.hpp"
 #include "actors/league/team_manager/team_index.hpp"
 #include "actors/league/team_manager/team_manager.hpp"
 #include "nodes/front/client/written_records.hpp"

@@ -1,5 +1,6 @@
 #include "server/imports/season_undo.hpp"
 
+#include "actors/league/compatibility/old_records.hpp"
 #include "actors/league/cups/cup_model.hpp"
 #include "actors/league/cups/cup_view.hpp"
 #include "actors/league/fixture_manager/departures.hpp"
@@ -7,7 +8,6 @@
 #include "actors/league/fixture_manager/match_moves.hpp"
 #include "actors/league/fixture_manager/meetings.hpp"
 #include "actors/league/fixture_manager/undo.hpp"
-#include "actors/league/old_records.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "server/imports/match_merge.hpp"
 #include "server/imports/planned_rows.hpp"

@@ -1,10 +1,10 @@
 #include "actors/league/fixture_manager/division_split.hpp"
 
 #include "actors/league/calendar.hpp"
+#include "actors/league/compatibility/old_records.hpp"
 #include "actors/league/fixture_manager/departures.hpp"
 #include "actors/league/fixture_manager/meetings.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
-#include "actors/league/old_records.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/rules/fixture_list.hpp"
 #include "messages/league/matches/match_rules.hpp"

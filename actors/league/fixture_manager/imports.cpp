@@ -1,10 +1,10 @@
 // What the imports of a season changed, so that they can be taken back.
+#include "actors/league/compatibility/old_records.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/fixture_manager/imported_rules.hpp"
 #include "actors/league/fixture_manager/meetings.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
-#include "actors/league/old_records.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/rules/fixture_list.hpp"

@@ -1,12 +1,12 @@
 #include "actors/league/fixture_manager/season_course.hpp"
 
+#include "actors/league/compatibility/old_records.hpp"
 #include "actors/league/cups/cup_model.hpp"
 #include "actors/league/fixture_manager/division.hpp"
 #include "actors/league/fixture_manager/imported_rules.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
 #include "actors/league/fixture_manager/play_offs.hpp"
 #include "actors/league/match_copies.hpp"
-#include "actors/league/old_records.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/season_rules.hpp"
 #include "messages/runtime/text.hpp"

@@ -1,7 +1,7 @@
 #include "actors/league/fixture_manager/stored_fixture_manager.hpp"
 
+#include "actors/league/compatibility/old_records.hpp"
 #include "actors/league/fixture_manager/promotion_places.hpp"
-#include "actors/league/old_records.hpp"
 
 #include <algorithm>
 #include <memory>

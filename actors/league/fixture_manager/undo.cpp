@@ -2,6 +2,7 @@
 // brings it along. Both put it back with `put_back`.
 #include "actors/league/fixture_manager/undo.hpp"
 
+#include "actors/league/compatibility/old_records.hpp"
 #include "actors/league/cups/cup_model.hpp"
 #include "actors/league/fixture_manager/division_split.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
@@ -10,7 +11,6 @@
 #include "actors/league/fixture_manager/meetings.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
-#include "actors/league/old_records.hpp"
 #include "actors/league/scorers.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/season_rules.hpp"

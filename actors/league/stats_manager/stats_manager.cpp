@@ -1,6 +1,6 @@
 #include "actors/league/stats_manager/stats_manager.hpp"
 
-#include "actors/league/old_records.hpp"
+#include "actors/league/compatibility/old_records.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/season_rules.hpp"
 #include "actors/league/season_standings.hpp"

@@ -1,7 +1,7 @@
 // The part of a division's import that is about the season as a whole. Declared in
 // update_draft.hpp.
+#include "actors/league/compatibility/old_records.hpp"
 #include "actors/league/fixture_manager/imported_rules.hpp"
-#include "actors/league/old_records.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/rules/fixture_list.hpp"
 #include "server/imports/divisions/season_split.hpp"

@@ -1,6 +1,6 @@
 #include "server/imports/divisions/season_split.hpp"
 
-#include "actors/league/old_records.hpp"
+#include "actors/league/compatibility/old_records.hpp"
 #include "actors/league/season_rules.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/league/old_records.hpp"
+#include "actors/league/compatibility/old_records.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/forecast/possible_places.hpp"
 #include "league/forecast/season_forecast.hpp"

@@ -1,4 +1,4 @@
-#include "nodes/cluster/membership/mistaken_aside.hpp"
+#include "nodes/cluster/compatibility/mistaken_aside.hpp"
 
 #include "nodes/cluster/membership/directory_rows.hpp"
 #include "storage/data_directory.hpp"

@@ -1,4 +1,4 @@
-#include "actors/league/transfer_manager/legacy_transfers.hpp"
+#include "actors/league/compatibility/legacy_transfers.hpp"
 
 #include "actors/league/transfer_manager/transfer_steps.hpp"
 

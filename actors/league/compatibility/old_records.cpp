@@ -1,4 +1,4 @@
-#include "actors/league/old_records.hpp"
+#include "actors/league/compatibility/old_records.hpp"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
