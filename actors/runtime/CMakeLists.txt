@@ -7,7 +7,7 @@ touchline_batch(hot effects fairness workflows)
 touchline_batch(warm schedules)
 touchline_library(actors HEADERS actor EXCEPT "^(${any_context})/"
   LINKS touchline_storage touchline_runtime_messages CAF::core spdlog::spdlog touchline_backtrace)
-target_link_libraries(touchline_actors PRIVATE date::date-tz)
+target_link_libraries(touchline_actors PRIVATE date::date-tz PkgConfig::sodium)
 
 file(GLOB protos RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS */*.proto)
 touchline_batch(warm actors/runtime/identity actors/runtime/operations)

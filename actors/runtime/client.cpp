@@ -3,6 +3,7 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/trace_context.hpp"
+#include "touchline/signing.hpp"
 
 #include <caf/after.hpp>
 
@@ -65,6 +66,28 @@ void client::post(std::string id, uint32_t number,
   stamp(x.head);
   x.done = std::move(done);
   begin(std::move(id), std::move(x));
+}
+
+tl::expected<void, refusal> client::round_trip(
+  std::string id, uint32_t number, std::shared_ptr<const google::protobuf::Message> body,
+  google::protobuf::Message& reply) {
+  constexpr size_t id_bytes = 16;
+  std::optional<answer> result;
+  post(id.empty() ? random_hex(id_bytes) : std::move(id), number, std::move(body),
+       [&result](const answer& x) { result = x; });
+  while (!result) {
+    receive_one();
+    if (auto why = result || !failure_ ? std::nullopt : failure_()) {
+      abandon();
+      return tl::unexpected{std::move(*why)};
+    }
+  }
+  if (!result->ok())
+    return tl::unexpected{refusal{result->code, result->text}};
+  if (!reply.ParseFromString(result->body))
+    return tl::unexpected{
+      refusal{DAMAGED, "The reply to " + reply.GetTypeName() + " could not be parsed."}};
+  return {};
 }
 
 void client::retry(const DeadLetter& letter, answer_callback done) {

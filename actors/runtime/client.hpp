@@ -6,6 +6,7 @@
 #include "messages/runtime/header.hpp"
 #include "messages/runtime/message_type.hpp"
 #include "messages/runtime/record.pb.h"
+#include "touchline/entity_access.hpp"
 
 #include <caf/scoped_actor.hpp>
 
@@ -36,7 +37,7 @@ inline constexpr std::string_view retry_prefix = "retry/";
 std::optional<std::string> letter_of_retry(const std::string& address, std::string_view id);
 
 /// Sends commands and reads. Belongs to one thread.
-class client {
+class client final : public entity_client {
 public:
   client(caf::actor_system& system, const router& routes, const clock& time,
          const client_options& options = {});
@@ -55,6 +56,8 @@ public:
     post(std::move(id), number_of<Message>, std::make_shared<const Message>(std::move(body)),
          std::move(done));
   }
+
+  using entity_client::ask;
 
   /// Sends a message and waits for its answer, and for nothing else.
   template <class Message>
@@ -94,7 +97,15 @@ public:
   /// Commands under way.
   size_t in_flight() const noexcept { return sender_.under_way(); }
 
+  /// Makes `entity_client::ask` end early, as soon as `failure` returns a refusal.
+  void stop_asking_on(std::function<std::optional<refusal>()> failure) {
+    failure_ = std::move(failure);
+  }
+
 private:
+  tl::expected<void, refusal> round_trip(std::string id, uint32_t number,
+                                         std::shared_ptr<const google::protobuf::Message> body,
+                                         google::protobuf::Message& reply) override;
   void make_room();
   /// The flow begins now.
   void stamp(header& head) const;
@@ -109,6 +120,7 @@ private:
   message_sender sender_;
   std::unordered_set<std::string> ids_;
   int64_t chased_ms_ = 0;
+  std::function<std::optional<refusal>()> failure_;
 };
 
 } // namespace touchline::actors

@@ -3,7 +3,7 @@
 
 #include "nodes/configuration/configuration.hpp"
 #include "nodes/configuration/connection.hpp"
-#include "nodes/configuration/output_format.hpp"
+#include "text/output_format.hpp"
 
 #include <tl/expected.hpp>
 

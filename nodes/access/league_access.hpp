@@ -27,12 +27,12 @@ namespace touchline::nodes {
 
 /// The way to a running league system. Destroying it stops an embedded node, or ends the
 /// connection to a cluster, which runs on.
-class league_access {
+class league_access : public entity_access {
 public:
-  league_access() = default;
-  league_access(const league_access&) = delete;
-  league_access& operator=(const league_access&) = delete;
-  virtual ~league_access() = default;
+  stored_entities stored() const final { return store(); }
+  tl::expected<void, refusal> wait_for(const std::string& address) final;
+  tl::expected<void, refusal> wait_for_kind(const std::string& kind) final;
+  tl::expected<void, refusal> wait_for_all() final;
 
   /// The actor system of this process.
   virtual caf::actor_system& system() noexcept = 0;
@@ -88,6 +88,9 @@ public:
 
   /// What was done since this was opened, for people: lines of text.
   virtual std::string summary() const = 0;
+
+private:
+  std::unique_ptr<entity_client> make_client(const send_options& options) final;
 };
 
 } // namespace touchline::nodes

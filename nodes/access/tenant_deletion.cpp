@@ -6,7 +6,7 @@
 #include "actors/runtime/partitions/storage_refusal.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/records/tenant_addresses.hpp"
-#include "nodes/security/password.hpp"
+#include "touchline/signing.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -2,9 +2,9 @@
 
 #include "actors/runtime/entities/record_parts.hpp"
 #include "actors/runtime/entities/tenant_loader.hpp"
-#include "nodes/access/ask_entity.hpp"
 #include "nodes/access/tenant_deletion.hpp"
 #include "nodes/erasure/erasure_steps.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <google/protobuf/empty.pb.h>
 
@@ -24,7 +24,7 @@ actors::client erasure_client(league_access& access) {
 
 template <class Message>
 tl::expected<void, refusal> send_erasure_command(actors::client& client, Message message) {
-  return ask_entity<google::protobuf::Empty>(client, std::move(message)).map([](const auto&) {});
+  return client.ask(std::move(message)).map([](const auto&) {});
 }
 
 tl::expected<void, refusal> advance_erasures(actors::client& client,
@@ -94,7 +94,7 @@ tl::expected<void, refusal> order_erasure(league_access& access, const Erasure& 
 
 tl::expected<Erasures, refusal> pending_erasures(league_access& access) {
   auto client = erasure_client(access);
-  return ask_entity<Erasures>(client, ErasureList{});
+  return client.ask(ErasureList{});
 }
 
 /// A tenant that cannot be rewritten does not hold up the others.

@@ -1,7 +1,7 @@
 #include "nodes/erasure/node_purge.hpp"
 
 #include "nodes/access/node_request.hpp"
-#include "nodes/security/password.hpp"
+#include "touchline/signing.hpp"
 
 #include <xxhash.h>
 

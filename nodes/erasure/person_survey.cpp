@@ -1,12 +1,12 @@
 #include "nodes/erasure/person_survey.hpp"
 
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/message_json.hpp"
 #include "messages/runtime/person_matcher.hpp"
 #include "nodes/erasure/parallel_scan.hpp"
 #include "nodes/erasure/text_scanner.hpp"
-#include "nodes/records/message_json.hpp"
-#include "nodes/security/password.hpp"
 #include "text/words.hpp"
+#include "touchline/signing.hpp"
 
 #include <algorithm>
 #include <tuple>

@@ -3,8 +3,8 @@
 #include "actors/runtime/entities/entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
+#include "messages/runtime/message_json.hpp"
 #include "messages/runtime/payload.hpp"
-#include "nodes/records/message_json.hpp"
 
 namespace touchline::nodes {
 

@@ -1,7 +1,10 @@
 #include "nodes/records/stored_state.hpp"
 
+#include "actors/runtime/partitions/storage_refusal.hpp"
 #include "nodes/records/state_replay.hpp"
+#include "nodes/records/tenant_addresses.hpp"
 #include "nodes/security/fallback_socket.hpp"
+#include "touchline/entity_access.hpp"
 
 namespace touchline::nodes {
 
@@ -20,12 +23,8 @@ tl::expected<void, std::string> check_stored(const configuration& config) {
 
 tl::expected<std::string, std::string> read_state(const storage::store& from,
                                                   const std::string& address) {
-  auto replay = state_replay::begin(from, address);
-  if (!replay)
-    return tl::unexpected{replay.error().text};
-  if (const auto done = (*replay)->finish(); !done)
-    return tl::unexpected{done.error().text};
-  return (*replay)->state().save();
+  return stored_entities{from}.state_bytes(address).map_error(
+    [](const refusal& why) { return std::string{why.text}; });
 }
 
 tl::expected<std::vector<std::string>, std::string> addresses_with(const storage::store& from,
@@ -43,3 +42,30 @@ tl::expected<std::vector<std::string>, std::string> addresses_with(const storage
 }
 
 } // namespace touchline::nodes
+
+namespace touchline {
+
+tl::expected<std::string, refusal> stored_entities::state_bytes(const std::string& address) const {
+  const auto replay = nodes::state_replay::begin(*store_, address);
+  if (!replay)
+    return tl::unexpected{replay.error()};
+  return (*replay)->finish().map([&replay] { return (*replay)->state().save(); });
+}
+
+tl::expected<uint64_t, refusal> stored_entities::last_position(const std::string& address) const {
+  return store_->last_position(address).map_error(actors::to_refusal);
+}
+
+tl::expected<std::vector<std::string>, refusal> stored_entities::addresses(
+  const std::string& prefix) const {
+  return nodes::addresses_with(*store_, prefix).map_error([](std::string why) {
+    return refusal{UNAVAILABLE, std::move(why)};
+  });
+}
+
+tl::expected<std::vector<std::string>, refusal> stored_entities::addresses_of_tenant(
+  const std::string& tenant) const {
+  return nodes::addresses_of_tenant(*store_, tenant).map_error(actors::to_refusal);
+}
+
+} // namespace touchline

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "messages/runtime/error.hpp"
-#include "nodes/configuration/output_format.hpp"
 #include "nodes/reports/text_table.hpp"
+#include "text/output_format.hpp"
 
 #include <optional>
 #include <string>
@@ -41,7 +41,7 @@ report sentence(std::string text, nlohmann::json data = nlohmann::json::object()
 /// A report of what `std::string write(value, output_format)` prints in each format.
 template <class Value, class Writer>
 report written_report(const Value& value, Writer write) {
-  using nodes::output_format;
+  using touchline::output_format;
   return {nlohmann::json::parse(write(value, output_format::json)),
           {},
           write(value, output_format::text),
@@ -53,6 +53,6 @@ report written_report(const Value& value, Writer write) {
 std::string cell_text(const nlohmann::json& value);
 
 /// The report as it is printed. JSON is one line, or indented where a person reads it.
-std::string print(const report& what, nodes::output_format format, const text_style& style);
+std::string print(const report& what, output_format format, const text_style& style);
 
 } // namespace touchline::reports

@@ -1,6 +1,6 @@
 #include "nodes/reports/text_table.hpp"
 
-#include "nodes/configuration/output_format.hpp"
+#include "text/output_format.hpp"
 
 #include <algorithm>
 #include <cctype>
@@ -156,7 +156,7 @@ std::string to_csv(const text_table& table) {
   auto line = [](const std::vector<std::string>& cells) {
     std::string out;
     for (auto& cell : cells)
-      out += (&cell == &cells.front() ? "" : ",") + nodes::csv_field(cell);
+      out += (&cell == &cells.front() ? "" : ",") + csv_field(cell);
     return out + '\n';
   };
   std::vector<std::string> titles;

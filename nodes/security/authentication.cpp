@@ -3,7 +3,7 @@
 #include "actors/runtime/identity/identity.hpp"
 #include "actors/runtime/identity/service_tokens.hpp"
 #include "messages/runtime/account_name.hpp"
-#include "nodes/security/base64.hpp"
+#include "touchline/signing.hpp"
 
 #include <charconv>
 #include <utility>

@@ -3,8 +3,8 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/configuration/cluster_configuration.hpp"
 #include "nodes/security/account_roles.hpp"
-#include "nodes/security/base64.hpp"
 #include "nodes/security/openssl_objects.hpp"
+#include "touchline/signing.hpp"
 
 #include <algorithm>
 #include <array>

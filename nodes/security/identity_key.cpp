@@ -13,8 +13,6 @@
 
 namespace touchline::nodes {
 
-static_assert(identity_key_bytes == crypto_auth_KEYBYTES);
-
 namespace {
 
 using key_bytes = std::array<unsigned char, identity_key_bytes>;
@@ -94,16 +92,7 @@ tl::expected<key_bytes, refusal> read(const std::filesystem::path& path, const o
   return bytes;
 }
 
-std::string separated(std::string_view purpose, std::string_view content) {
-  std::string result{purpose};
-  result += '\0';
-  return result += content;
-}
-
 } // namespace
-
-identity_key::identity_key(const std::array<unsigned char, identity_key_bytes>& bytes)
-  : bytes_{bytes} {}
 
 std::optional<identity_key> identity_key::of_bytes(std::string_view bytes) {
   key_bytes key{};
@@ -133,28 +122,12 @@ tl::expected<identity_key, refusal> identity_key::open(
 
 tl::expected<void, refusal> identity_key::keep_in(
   const std::filesystem::path& data_directory) const {
-  return create(data_directory / identity_key_file, bytes_);
+  return create(data_directory / identity_key_file, secret());
 }
 
 tl::expected<void, refusal> identity_key::replace_in(
   const std::filesystem::path& data_directory) const {
-  return create(data_directory / identity_key_file, bytes_, existing_key::replace);
-}
-
-std::string identity_key::sign(std::string_view purpose, std::string_view content) const {
-  auto signed_text = separated(purpose, content);
-  std::string result(crypto_auth_BYTES, '\0');
-  crypto_auth(reinterpret_cast<unsigned char*>(result.data()),
-              reinterpret_cast<const unsigned char*>(signed_text.data()), signed_text.size(),
-              bytes_.data());
-  return result;
-}
-
-bool identity_key::verify(std::string_view purpose, std::string_view content,
-                          std::string_view signature, size_t bytes) const {
-  auto expected = sign(purpose, content);
-  return bytes <= expected.size() && signature.size() == bytes
-         && sodium_memcmp(expected.data(), signature.data(), bytes) == 0;
+  return create(data_directory / identity_key_file, secret(), existing_key::replace);
 }
 
 } // namespace touchline::nodes

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "messages/runtime/error.hpp"
+#include "touchline/signing.hpp"
 
 #include <tl/expected.hpp>
 
@@ -15,14 +16,14 @@
 namespace touchline::nodes {
 
 /// Bytes of an identity key.
-inline constexpr size_t identity_key_bytes = 32;
+inline constexpr size_t identity_key_bytes = signing_key_bytes;
 /// Its file in the data directory.
 inline constexpr const char* identity_key_file = "identity.key";
 
-/// A key for signing (HMAC-SHA-512-256, libsodium's crypto_auth).
-class identity_key {
+/// The signing key that a data directory stores.
+class identity_key : public signing_key {
 public:
-  explicit identity_key(const std::array<unsigned char, identity_key_bytes>& bytes);
+  using signing_key::signing_key;
 
   /// Nothing for another number of bytes than a key has.
   static std::optional<identity_key> of_bytes(std::string_view bytes);
@@ -38,21 +39,10 @@ public:
   /// Replaces a data directory's key atomically. On failure the directory still has a key.
   tl::expected<void, refusal> replace_in(const std::filesystem::path& data_directory) const;
 
-  /// The signature of `content` for a purpose, 32 bytes: one for another purpose does not fit.
-  std::string sign(std::string_view purpose, std::string_view content) const;
-
-  /// Whether `signature` is what `sign` makes, or its first `bytes`; takes the same time whatever
-  /// is wrong with it.
-  bool verify(std::string_view purpose, std::string_view content, std::string_view signature,
-              size_t bytes) const;
-
   /// The key itself, `identity_key_bytes` long: for the map of a cluster, whose nodes share it.
   std::string bytes() const {
-    return {reinterpret_cast<const char*>(bytes_.data()), bytes_.size()};
+    return {reinterpret_cast<const char*>(secret().data()), secret().size()};
   }
-
-private:
-  std::array<unsigned char, identity_key_bytes> bytes_;
 };
 
 } // namespace touchline::nodes

@@ -61,15 +61,4 @@ tl::expected<std::string, refusal> derive_proof(std::string_view password,
   return proof;
 }
 
-std::string random_hex(size_t bytes) {
-  constexpr const char* digits = "0123456789abcdef";
-  std::string result;
-  for (auto x : random_bytes(bytes)) {
-    auto value = static_cast<unsigned char>(x);
-    result += digits[value >> 4];
-    result += digits[value & 15];
-  }
-  return result;
-}
-
 } // namespace touchline::nodes

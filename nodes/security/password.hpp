@@ -35,7 +35,4 @@ PasswordParameters draw_parameters(const password_cost& cost = {});
 tl::expected<std::string, refusal> derive_proof(std::string_view password,
                                                 const PasswordParameters& parameters);
 
-/// So many random bytes in hexadecimal digits.
-std::string random_hex(size_t bytes);
-
 } // namespace touchline::nodes

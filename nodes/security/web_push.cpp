@@ -1,7 +1,7 @@
 #include "nodes/security/web_push.hpp"
 
-#include "nodes/security/base64.hpp"
 #include "nodes/security/openssl_objects.hpp"
+#include "touchline/signing.hpp"
 
 #include <openssl/bn.h>
 #include <openssl/core_names.h>

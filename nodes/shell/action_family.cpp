@@ -1,10 +1,10 @@
 // send.
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/message_json.hpp"
 #include "messages/runtime/queries.hpp"
 #include "messages/runtime/redact.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/records/message_fields.hpp"
-#include "nodes/records/message_json.hpp"
 #include "nodes/shell/batches/audited_message.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
@@ -56,7 +56,7 @@ result send(session& with, const invocation& how) {
   if (is_query(**info) && !reply.text.empty())
     warnings.push_back(reply.text.text());
   application_shell().review_answer(with.access(), **info, *sent, reply.body);
-  auto body = nodes::body_of(reply, **info);
+  auto body = body_of(reply, **info);
   json data{{"message", (*info)->name}, {"to", to}, {"answer", body}};
   if (!is_read) {
     data["id"] = id;

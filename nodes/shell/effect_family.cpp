@@ -1,9 +1,9 @@
 // The commands about effects.
 #include "messages/runtime/effects.hpp"
+#include "messages/runtime/message_json.hpp"
 #include "messages/runtime/payload.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/records/flow_text.hpp"
-#include "nodes/records/message_json.hpp"
 #include "nodes/shell/batches/audited_message.hpp"
 #include "nodes/shell/batches/batch.hpp"
 #include "nodes/shell/batches/workflow_commands.hpp"
@@ -92,7 +92,7 @@ effects_outcome list_effects(session& with, const invocation& how) {
   page.set_after(how.value("--after"));
   page.set_limit(static_cast<uint32_t>(std::min<uint64_t>(how.number("--limit", 0), UINT32_MAX)));
   return with.read<EffectsReport>(std::move(page)).map([&with](const EffectsReport& all) {
-    report out{nlohmann::json::parse(nodes::message_json(all))};
+    report out{nlohmann::json::parse(message_json(all))};
     auto calls = pending_calls(all);
     out.csv = to_csv(calls);
     if (all.effects().empty()) {

@@ -1,13 +1,13 @@
 #include "nodes/shell/gateway_family.hpp"
 
 #include "messages/runtime/gateway_address.hpp"
+#include "messages/runtime/message_json.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/access/gateway_views.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/application/installed_views.hpp"
 #include "nodes/application/key_encoding.hpp"
 #include "nodes/configuration/nearest_name.hpp"
-#include "nodes/records/message_json.hpp"
 #include "nodes/reports/view_reports.hpp"
 #include "nodes/shell/gateway_names.hpp"
 #include "nodes/shell/session.hpp"
@@ -115,7 +115,7 @@ report view_page_report(const google::protobuf::Message& type,
   const std::unique_ptr<google::protobuf::Message> row{type.New()};
   for (const auto& x : page.rows) {
     const auto key = nodes::describe_key(x.key);
-    const auto value = row->ParseFromString(x.value) ? nodes::to_json(*row) : json();
+    const auto value = row->ParseFromString(x.value) ? to_json(*row) : json();
     out.data["rows"].push_back({{"key", key}, {"entity", x.entity}, {"value", value}});
     out.table->rows.push_back({reports::single_line(key), x.entity, value.dump()});
   }

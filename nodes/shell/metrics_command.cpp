@@ -113,7 +113,7 @@ tl::expected<report, std::string> show_metrics(session& with, const invocation& 
   if (found->value.cut())
     out.after += "There are too many metrics to read at once, so some are missing. Add a pattern, "
                  "such as `metrics *_total`.\n";
-  if (how.arguments.empty() && with.options().format == nodes::output_format::text) {
+  if (how.arguments.empty() && with.options().format == output_format::text) {
     out.table = metrics_summary(found->value);
     out.after
       += fmt::format("Counts begin when a node starts. `metrics *` lists all {} values, and\n"

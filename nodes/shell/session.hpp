@@ -32,7 +32,7 @@ public:
 
 /// How the results of commands are shown, and whether somebody is there to be asked.
 struct session_options {
-  nodes::output_format format = nodes::output_format::text;
+  output_format format = output_format::text;
   text_style style;
   /// A person is at the terminal.
   bool interactive = false;

@@ -3,10 +3,10 @@
 #include "messages/runtime/subscriptions.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/records/stored_state.hpp"
-#include "nodes/security/password.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
 #include "nodes/subscriptions/stored_feed.hpp"
+#include "touchline/signing.hpp"
 
 #include <fmt/format.h>
 
@@ -85,7 +85,7 @@ tl::expected<report, std::string> delete_subscription(session& with, const invoc
   auto order = std::make_shared<SubscriptionDelete>();
   order->set_feed(actors::feed_key(how.value("--tenant")));
   order->set_name(how.argument(0));
-  const auto reply = with.send(nodes::random_hex(id_bytes), std::move(order),
+  const auto reply = with.send(random_hex(id_bytes), std::move(order),
                                *catalogue_data::find(number_of<SubscriptionDelete>));
   if (!reply.ok())
     return tl::unexpected{with.explain(refusal{reply.code, reply.text})};

@@ -9,8 +9,8 @@
 #include "actors/runtime/subscriptions/subscription_list.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/record.pb.h"
-#include "nodes/access/ask_entity.hpp"
 #include "nodes/subscriptions/feed_scan.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -221,7 +221,7 @@ tl::expected<void, refusal> feed_collector::read_lists() {
       continue;
     SubscriptionList question;
     question.set_feed(key);
-    auto list = ask_entity<Subscriptions>(client_, std::move(question));
+    auto list = client_.ask(std::move(question));
     if (!list)
       return tl::unexpected{std::move(list.error())};
     feed.subscriptions = std::move(*list);
@@ -243,7 +243,7 @@ tl::expected<bool, refusal> feed_collector::is_orphan(const std::string& feed,
     });
   AccountGet question;
   question.set_account(subscription.owner());
-  const auto owner = ask_entity<AccountDetails>(client_, std::move(question));
+  const auto owner = client_.ask(std::move(question));
   // The owner's tenant is being loaded. The end of the load starts another check.
   if (owner || owner.error().code == CONFLICT)
     return false;
@@ -265,7 +265,7 @@ tl::expected<void, refusal> feed_collector::delete_orphans() {
       SubscriptionDelete order;
       order.set_feed(key);
       order.set_name(subscription.name());
-      const auto done = ask_entity<Subscription>(client_, std::move(order));
+      const auto done = client_.ask(std::move(order));
       if (!done && done.error().code != NOT_FOUND)
         return tl::unexpected{done.error()};
     }

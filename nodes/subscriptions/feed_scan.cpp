@@ -5,8 +5,8 @@
 #include "actors/runtime/subscriptions/feed.hpp"
 #include "actors/runtime/subscriptions/replacements.hpp"
 #include "messages/runtime/access_policy.hpp"
-#include "nodes/access/ask_entity.hpp"
 #include "nodes/records/stream_ends.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -107,7 +107,7 @@ tl::expected<FeedExtended, refusal> extend_feed(actors::client& client, const st
     FeedExtend message;
     message.set_feed(feed);
     message.mutable_ends()->Add(part.begin(), part.end());
-    auto reply = ask_entity<FeedExtended>(client, std::move(message));
+    auto reply = client.ask(std::move(message));
     if (!reply)
       return reply;
     all.MergeFrom(*reply);
@@ -138,7 +138,7 @@ tl::expected<void, refusal> correct_feed(league_access& access, actors::client& 
     message.set_feed(feed);
     *message.add_shortened() = known;
     message.mutable_shortened(0)->set_position(*last);
-    if (auto done = ask_entity<FeedExtended>(client, std::move(message)); !done)
+    if (auto done = client.ask(std::move(message)); !done)
       return tl::unexpected{std::move(done.error())};
   }
   return {};

@@ -1,7 +1,7 @@
 #include "nodes/tenants/tenant_locks.hpp"
 
 #include "actors/runtime/partitions/storage_refusal.hpp"
-#include "nodes/security/password.hpp"
+#include "touchline/signing.hpp"
 
 namespace touchline::nodes {
 

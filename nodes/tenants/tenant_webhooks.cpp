@@ -2,9 +2,9 @@
 
 #include "actors/runtime/subscriptions/feed.hpp"
 #include "actors/runtime/subscriptions/subscription_list.hpp"
-#include "nodes/access/ask_entity.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/subscriptions/feed_scan.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <utility>
 
@@ -59,7 +59,7 @@ tenant_outcome add_tenant_webhooks(league_access& access, actors::client& client
       SubscriptionCreate order;
       order.set_feed(actors::feed_key(tenant));
       *order.mutable_subscription() = restarted_webhook(hook, feed->length());
-      const auto done = ask_entity<Subscription>(client, std::move(order));
+      const auto done = client.ask(std::move(order));
       if (!done && done.error().code != CONFLICT)
         return tl::unexpected{done.error()};
     }

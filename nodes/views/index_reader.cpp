@@ -4,7 +4,7 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_views.hpp"
 #include "nodes/application/key_encoding.hpp"
-#include "nodes/security/base64.hpp"
+#include "touchline/signing.hpp"
 
 #include <fmt/format.h>
 

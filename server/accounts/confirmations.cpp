@@ -6,13 +6,13 @@
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/mail_address.hpp"
-#include "nodes/access/ask_entity.hpp"
 #include "nodes/front/accounts/credentials.hpp"
 #include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/dispatch/password_messages.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/json_response.hpp"
-#include "nodes/security/sealed_text.hpp"
+#include "touchline/entity_access.hpp"
+#include "touchline/signing.hpp"
 
 #include <array>
 #include <charconv>
@@ -34,8 +34,8 @@ std::string confirmed_session(const Grant& who) {
 }
 
 bool has_confirmation(const front::gateway& services, const front::exchange& x) {
-  const auto content = nodes::unseal_text(services.key, confirmation_purpose,
-                                          x.request.header("touchline-confirmation"));
+  const auto content
+    = services.key.unseal(confirmation_purpose, x.request.header("touchline-confirmation"));
   const auto session = confirmed_session(*x.holder);
   if (!content || !content->starts_with(session))
     return false;
@@ -77,7 +77,7 @@ tl::expected<AccountDetails, refusal> read_account_if_any(actors::client& client
                                                           const std::string& account) {
   AccountGet question;
   question.set_account(account);
-  auto found = nodes::ask_entity<AccountDetails>(client, std::move(question));
+  auto found = client.ask(std::move(question));
   if (!found && (found.error().code == NOT_FOUND || found.error().code == INVALID_ARGUMENT))
     return AccountDetails{};
   return found;
@@ -92,7 +92,7 @@ tl::expected<bool, refusal> can_confirm(actors::client& client, const std::strin
     probe.set_account(account);
     constexpr size_t id_bytes = 16;
     return found.has_second_factor()
-           && client.ask(nodes::random_hex(id_bytes), std::move(probe)).code != UNSUPPORTED;
+           && client.ask(random_hex(id_bytes), std::move(probe)).code != UNSUPPORTED;
   });
 }
 
@@ -133,13 +133,13 @@ front::http_response issue_confirmation(const front::gateway& services, const fr
   command.set_code(body->value("code", ""));
   command.set_wrapping_key(nodes::factor_wrapping_key(services.key, command.account()));
   constexpr size_t id_bytes = 16;
-  if (const auto reply = accounts.client().ask(nodes::random_hex(id_bytes), command); !reply.ok())
+  if (const auto reply = accounts.client().ask(random_hex(id_bytes), command); !reply.ok())
     return front::response_of(front::password_problem({reply.code, reply.text}, accounts));
   const auto now_ms = services.time.now_ms();
   const auto content = confirmed_session(*x.holder) + std::to_string(now_ms);
-  auto out = front::json_response(
-    {{"confirmation", nodes::seal_text(services.key, confirmation_purpose, content)},
-     {"expires_ms", now_ms + confirmation_lifetime_ms}});
+  auto out
+    = front::json_response({{"confirmation", services.key.seal(confirmation_purpose, content)},
+                            {"expires_ms", now_ms + confirmation_lifetime_ms}});
   out.set("Cache-Control", "no-store");
   return out;
 }

@@ -4,10 +4,10 @@
 #include "actors/league/pyramid/league_description.hpp"
 #include "messages/league/administration/sign_up.hpp"
 #include "messages/runtime/revision.hpp"
-#include "nodes/access/ask_entity.hpp"
 #include "nodes/access/tenant_deletion.hpp"
 #include "nodes/erasure/node_purge.hpp"
 #include "server/deletion/unused_league.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -22,7 +22,7 @@ constexpr int64_t deletion_command_timeout_ms = 5'000;
 tl::expected<League, refusal> league_described(actors::client& client, const std::string& pyramid) {
   PyramidDescribe question;
   question.set_pyramid(pyramid);
-  return nodes::ask_entity<League>(client, std::move(question));
+  return client.ask(std::move(question));
 }
 
 /// The league's key, and those of the leagues that say they have joined it. None if it has joined
@@ -54,13 +54,13 @@ tl::expected<LeagueDeletion, refusal> end_grace_period(actors::client& client,
     spdlog::warn("cancelling the deletion of {}, because it has joined another league", pyramid);
     DeletionCancel cancel;
     cancel.set_pyramid(pyramid);
-    return nodes::ask_entity<LeagueDeletion>(client, std::move(cancel));
+    return client.ask(std::move(cancel));
   }
   DeletionAdvance advance;
   advance.set_pyramid(pyramid);
   advance.set_completed(GRACE_PERIOD);
   advance.mutable_keys()->Add(keys->begin(), keys->end());
-  return nodes::ask_entity<LeagueDeletion>(client, std::move(advance));
+  return client.ask(std::move(advance));
 }
 
 tl::expected<void, refusal> do_stage(const LeagueDeletion& request, nodes::league_access& access,
@@ -105,7 +105,7 @@ tl::expected<LeagueDeletion, refusal> advance_expiry(tl::expected<LeagueDeletion
     advance.set_completed(request->stage());
     advance.add_keys(pyramid);
     advance.set_keep(*is_used);
-    request = nodes::ask_entity<LeagueDeletion>(client, std::move(advance));
+    request = client.ask(std::move(advance));
   }
   return request;
 }
@@ -116,7 +116,7 @@ tl::expected<void, refusal> release_sign_ups(const LeagueDeletion& request,
   for (const auto& key : request.keys()) {
     SignUpRelease release;
     release.set_pyramid(key);
-    const auto done = nodes::ask_entity<google::protobuf::Empty>(client, std::move(release));
+    const auto done = client.ask(std::move(release));
     if (!done && done.error().code != NOT_FOUND && done.error().code != UNSUPPORTED)
       return tl::unexpected{done.error()};
   }
@@ -133,7 +133,7 @@ tl::expected<bool, refusal> run_deletion(const nodes::task_host& host, const std
                         {.deadline_ms = deletion_command_timeout_ms}};
   DeletionGet question;
   question.set_pyramid(pyramid);
-  auto request = nodes::ask_entity<LeagueDeletion>(client, std::move(question));
+  auto request = client.ask(std::move(question));
   if (!request)
     return tl::unexpected{std::move(request.error())};
   const auto now = host.runtime.time().read();
@@ -161,9 +161,7 @@ tl::expected<bool, refusal> run_deletion(const nodes::task_host& host, const std
     if (const auto released = release_sign_ups(*request, client); !released)
       return tl::unexpected{released.error()};
     advance.set_completed(request->stage());
-    request = do_stage(*request, **access, stop).and_then([&] {
-      return nodes::ask_entity<LeagueDeletion>(client, advance);
-    });
+    request = do_stage(*request, **access, stop).and_then([&] { return client.ask(advance); });
   }
   return request.map([&advance](const auto&) { return advance.completed() == ERASING_DATA; });
 }

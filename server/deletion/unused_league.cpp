@@ -4,9 +4,9 @@
 #include "actors/runtime/partitions/storage_refusal.hpp"
 #include "messages/league/administration/hosting.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "nodes/access/ask_entity.hpp"
 #include "nodes/access/tenant_deletion.hpp"
 #include "nodes/records/tenant_addresses.hpp"
+#include "touchline/entity_access.hpp"
 
 namespace touchline::server {
 
@@ -30,8 +30,7 @@ tl::expected<bool, refusal> has_own_entities(const nodes::league_access& access,
     // A sign-in with a mistyped user name leaves an entity without an account.
     AccountGet question;
     question.set_account(address.substr(kind.size() + 1));
-    if (const auto account = nodes::ask_entity<AccountDetails>(client, question);
-        account || account.error().code != NOT_FOUND)
+    if (const auto account = client.ask(question); account || account.error().code != NOT_FOUND)
       return account.map([](const auto&) { return true; });
   }
   return false;
@@ -43,7 +42,7 @@ tl::expected<bool, refusal> abandon_team_manager(actors::client& client,
                                                  const std::string& pyramid) {
   LeagueAbandon abandon;
   abandon.set_pyramid(pyramid);
-  const auto done = nodes::ask_entity<google::protobuf::Empty>(client, abandon);
+  const auto done = client.ask(abandon);
   if (done || done.error().code == NOT_FOUND)
     return true;
   if (done.error().code == CONFLICT)
@@ -68,8 +67,7 @@ tl::expected<bool, refusal> is_league_suspended(actors::client& client,
                                                 const std::string& pyramid) {
   HostingGet question;
   question.set_pyramid(pyramid);
-  return nodes::ask_entity<LeagueHosting>(client, std::move(question))
-    .map(&LeagueHosting::has_suspension);
+  return client.ask(std::move(question)).map(&LeagueHosting::has_suspension);
 }
 
 tl::expected<bool, refusal> close_unused_league(nodes::league_access& access,

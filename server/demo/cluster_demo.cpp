@@ -110,7 +110,7 @@ tl::expected<void, refusal> create_operator(nodes::league_access& access,
 /// Prints each division's champions and whether its table is the expected one.
 bool compare_tables(const server::season_report& played, const server::season_report& expected) {
   const auto text_of = [&played](const server::league_report& division) {
-    return server::format_seasons({{played.season, {division}}}, nodes::output_format::json);
+    return server::format_seasons({{played.season, {division}}}, output_format::json);
   };
   bool are_equal = true;
   for (size_t i = 0; i < expected.leagues.size(); ++i) {

@@ -2,11 +2,11 @@
 
 #include "actors/league/entries/entry_workflow.hpp"
 #include "league/files/formats/currency.hpp"
-#include "nodes/access/ask_entity.hpp"
-#include "nodes/security/sealed_text.hpp"
 #include "server/shared/email/league_sender.hpp"
 #include "server/shared/formats/email_language.hpp"
 #include "touchline/effect.hpp"
+#include "touchline/entity_access.hpp"
+#include "touchline/signing.hpp"
 
 #include <vector>
 
@@ -93,7 +93,7 @@ tl::expected<void, refusal> send_entry_email(const direct_mailer& mailer,
     host.system, host.runtime.routes(), host.runtime.time(), {.deadline_ms = timeout_ms}};
   PyramidDescribe question;
   question.set_pyramid(entry.pyramid());
-  const auto described = nodes::ask_entity<League>(client, std::move(question));
+  const auto described = client.ask(std::move(question));
   if (!described && described.error().code != NOT_FOUND)
     return try_again(described.error().text);
   const auto settings = described ? described->settings() : LeagueSettings{};
@@ -112,7 +112,7 @@ tl::expected<void, refusal> send_entry_email(const direct_mailer& mailer,
   if (entry.stage() == EntryApplication::UNCONFIRMED || actors::is_undecided(entry)) {
     email.parts.front().link
       = mailer.settings.address + "/#/entry/"
-        + nodes::seal_text(*key, entry_code_purpose, entry.pyramid() + '/' + entry.application());
+        + key->seal(entry_code_purpose, entry.pyramid() + '/' + entry.application());
     email.parts.front().label
       = language.text_of(phrase("entries.email-button", "Open application"));
   }

@@ -10,19 +10,19 @@
 #include "messages/league/field_names.hpp"
 #include "messages/runtime/mail_address.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/access/ask_entity.hpp"
 #include "nodes/front/accounts/credentials.hpp"
 #include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/api/operation_response.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/json_response.hpp"
-#include "nodes/security/sealed_text.hpp"
 #include "server/entries/entry_email.hpp"
 #include "server/entries/erased_applications.hpp"
 #include "server/quotas/quota_demand.hpp"
 #include "server/shared/formats/email_language.hpp"
 #include "server/shared/gateway/link_request_limits.hpp"
 #include "server/shared/structure/entry_views.hpp"
+#include "touchline/entity_access.hpp"
+#include "touchline/signing.hpp"
 
 #include <algorithm>
 #include <array>
@@ -137,7 +137,7 @@ public:
     constexpr size_t id_bytes = 16;
     EntryApply start;
     start.set_pyramid(pyramid);
-    start.set_application(nodes::random_hex(id_bytes));
+    start.set_application(random_hex(id_bytes));
     auto& details = *start.mutable_details() = *entry;
     details.set_form(form->form());
     details.set_title(form->terms().title());
@@ -173,7 +173,7 @@ private:
 
   template <class Message>
   tl::expected<EntryApplication, refusal> ask(const Message& message) const {
-    return nodes::ask_entity<EntryApplication>(*client(), message);
+    return client()->ask(message);
   }
 
   tl::expected<std::vector<EntryForm>, refusal> forms_of(const std::string& pyramid) {
@@ -224,7 +224,7 @@ private:
   }
 
   tl::expected<EntryApplication, refusal> linked_application(const std::string& code) const {
-    const auto key = nodes::unseal_text(base_.key, mail::entry_code_purpose, code);
+    const auto key = base_.key.unseal(mail::entry_code_purpose, code);
     if (!key)
       return tl::unexpected{invalid_entry_link()};
     EntryGet question;

@@ -2,8 +2,8 @@
 
 #include "actors/league/entries/erased_applicant.hpp"
 #include "messages/runtime/deletion.hpp"
-#include "nodes/access/ask_entity.hpp"
 #include "server/shared/structure/entry_views.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <google/protobuf/empty.pb.h>
 
@@ -20,7 +20,7 @@ bool is_erased_or_deleted(actors::client& client, const std::string& pyramid,
   EntryGet question;
   question.set_pyramid(pyramid);
   question.set_application(application);
-  const auto entry = nodes::ask_entity<EntryApplication>(client, std::move(question));
+  const auto entry = client.ask(std::move(question));
   return entry ? actors::is_erased(*entry) : entry.error().code == NOT_FOUND;
 }
 
@@ -44,9 +44,7 @@ std::vector<EntryPlace> places_without_applicant(view_reader& views, const std::
 
 void end_erased_applications(actors::client& client, view_reader& views,
                              const std::string& pyramid) {
-  const auto send = [&client](auto message) {
-    return nodes::ask_entity<google::protobuf::Empty>(client, std::move(message)).has_value();
-  };
+  const auto send = [&client](auto message) { return client.ask(std::move(message)).has_value(); };
   for (const auto& place : places_without_applicant(views, pyramid)) {
     EntrySettle release;
     release.set_pyramid(pyramid);

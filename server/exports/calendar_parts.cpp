@@ -6,7 +6,6 @@
 #include "messages/league/matches/grounds.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/record.pb.h"
-#include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "server/shared/reads/optional_reads.hpp"
 #include "server/shared/structure/league_structure.hpp"
@@ -107,7 +106,7 @@ tl::expected<std::vector<calendar_part>, front::problem> other_competitions(
       continue;
     const auto address
       = std::string{"fixture-manager/"}.append(key).append("/").append(own.season());
-    if (const auto written = front::wait_for_records(runtime.access, address); !written)
+    if (const auto written = runtime.access.wait_for(address); !written)
       return tl::unexpected{front::problem_of(written.error())};
     const auto stamp_ms = last_change_ms(runtime.access.store(), address);
     if (!stamp_ms)

@@ -214,8 +214,8 @@ constexpr const char* csv_headings_of_events = "handled_ms,message,address,posit
 std::string csv_line(const nodes::league_event& x) {
   auto data = nlohmann::json::parse(x.data);
   return data["handled_ms"].dump() + ',' + x.message + ','
-         + nodes::csv_field(data["address"].get<std::string>()) + ',' + data["position"].dump()
-         + ',' + nodes::csv_field(data["facts"].dump()) + "\r\n";
+         + csv_field(data["address"].get<std::string>()) + ',' + data["position"].dump() + ','
+         + csv_field(data["facts"].dump()) + "\r\n";
 }
 
 /// What everybody sees of records, by the rules that are stored with them.

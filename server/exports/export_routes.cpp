@@ -8,10 +8,10 @@
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/api/json_schema.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
 #include "server/exports/calendar_parts.hpp"
 #include "server/exports/renderings.hpp"
 #include "server/shared/gateway/moved_teams.hpp"
+#include "text/percent_encoding.hpp"
 
 namespace touchline::server {
 
@@ -145,16 +145,16 @@ constexpr front::route_parameter export_language_parameter{
 
 /// Empty if none is asked for, and English if there is no translation.
 std::string export_language_of(front::exchange& x) {
-  const auto asked = front::take_parameter(x.request.query, "language");
+  const auto asked = take_parameter(x.request.query, "language");
   return asked.empty() ? asked : mail::language_tagged(asked).tag;
 }
 
 csv_audience csv_audience_of(front::exchange& x) {
-  return {front::take_parameter(x.request.query, "locale"), export_language_of(x)};
+  return {take_parameter(x.request.query, "locale"), export_language_of(x)};
 }
 
 tl::expected<front::rendering, front::problem> fixtures_csv_of(front::exchange& x) {
-  const auto postponed = front::take_parameter(x.request.query, "postponed_from");
+  const auto postponed = take_parameter(x.request.query, "postponed_from");
   if (!postponed.empty() && postponed != "true" && postponed != "false")
     return tl::unexpected{
       front::wrong(INVALID_ARGUMENT, "`postponed_from` must be true or false.")};

@@ -1,8 +1,8 @@
 #include "server/exports/league_csv.hpp"
 
-#include "nodes/configuration/output_format.hpp"
 #include "server/exports/people_sheet.hpp"
 #include "text/byte_order_mark.hpp"
+#include "text/output_format.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -16,7 +16,7 @@ std::string csv_cell(std::string text, league::cell_kind kind, const league::csv
   if (kind == league::cell_kind::number
       && text.find_first_not_of("-.0123456789") == std::string::npos)
     std::ranges::replace(text, '.', style.decimal_sign);
-  auto out = nodes::csv_field(text);
+  auto out = csv_field(text);
   return out.find(style.separator) == std::string::npos || out.starts_with('"') ? out
                                                                                 : '"' + out + '"';
 }

@@ -93,7 +93,7 @@ tl::expected<forecast_material, std::string> read_league(const nodes::common_opt
 }
 
 int print_cup_outlook(const outlook_request& request, const forecast_material& material,
-                      nodes::output_format format) {
+                      output_format format) {
   if (request.each_match || !request.after.empty() || !request.assumed.empty())
     return nodes::fail(material.cup->league_name()
                        + " is a cup. Forecast it without `matches`, --after and --if.");
@@ -203,8 +203,8 @@ int evaluate_files(const std::vector<std::string>& files, const league_arguments
       "have been played.");
   for (auto& note : found.notes)
     std::cerr << note << '\n';
-  return nodes::print_result(format_evaluation(
-    found, args.format == "json" ? nodes::output_format::json : nodes::output_format::text));
+  return nodes::print_result(
+    format_evaluation(found, args.format == "json" ? output_format::json : output_format::text));
 }
 
 void add_evaluate(CLI::App& forecast, league_arguments& args, nodes::chosen_command& chosen) {

@@ -1,7 +1,7 @@
 #include "server/forecasts/forecast_format.hpp"
 
 #include "league/names/text_columns.hpp"
-#include "nodes/records/message_json.hpp"
+#include "messages/runtime/message_json.hpp"
 #include "server/forecasts/forecast_answer.hpp"
 
 #include <algorithm>
@@ -58,7 +58,7 @@ constexpr auto json_indent = 2;
 /// Without the list that the command was not asked for.
 std::string forecast_json(const forecast_heading& about, const forecast::season_forecast& found,
                           const char* other_list) {
-  auto out = json::parse(nodes::message_json(to_message(about.question, found)));
+  auto out = json::parse(message_json(to_message(about.question, found)));
   out["seed"] = about.question.options.seed;
   out.erase(other_list);
   return out.dump(json_indent) + '\n';
@@ -144,8 +144,8 @@ std::string forecast_csv(const forecast_heading& about, const forecast::season_f
   out += '\n';
   constexpr auto digits = 4;
   for (auto& row : found.table) {
-    out += std::to_string(row.position) + ',' + nodes::csv_field(about.season.teams[row.team].name)
-           + ',' + std::to_string(row.played) + ',' + std::to_string(row.points);
+    out += std::to_string(row.position) + ',' + csv_field(about.season.teams[row.team].name) + ','
+           + std::to_string(row.played) + ',' + std::to_string(row.points);
     if (found.has_enough_results) {
       const auto& team = found.outlook.teams[row.team];
       out += ',' + league::fixed(team.expected_points, 2) + ',' + std::to_string(team.low_points)
@@ -211,8 +211,8 @@ std::string matches_csv(const forecast_heading& about, const forecast::season_fo
   constexpr auto digits = 4;
   for (auto& match : found.upcoming) {
     out += (match.day == forecast::unknown_day ? "" : forecast::day_text(match.day)) + ','
-           + nodes::csv_field(about.season.teams[match.home].name) + ','
-           + nodes::csv_field(about.season.teams[match.away].name);
+           + csv_field(about.season.teams[match.home].name) + ','
+           + csv_field(about.season.teams[match.away].name);
     for (auto x :
          {match.odds.home, match.odds.draw, match.odds.away, match.goals.home, match.goals.away})
       out += ',' + league::fixed(x, digits);
@@ -264,10 +264,10 @@ std::string cup_forecast_csv(const CupForecast& found) {
   constexpr auto digits = 4;
   std::string out = "team";
   for (const auto& round : found.rounds())
-    out += ',' + nodes::csv_field(round);
+    out += ',' + csv_field(round);
   out += ",wins\n";
   for (const auto& team : found.teams()) {
-    out += nodes::csv_field(team.name());
+    out += csv_field(team.name());
     for (const auto chance : team.reaches())
       out += ',' + league::fixed(chance, digits);
     out.append(",").append(league::fixed(team.wins(), digits)).append("\n");
@@ -277,10 +277,10 @@ std::string cup_forecast_csv(const CupForecast& found) {
 
 } // namespace
 
-std::string format_cup_forecast(const CupForecast& found, nodes::output_format format) {
-  if (format != nodes::output_format::json)
-    return format == nodes::output_format::csv ? cup_forecast_csv(found) : cup_forecast_text(found);
-  auto out = json::parse(nodes::message_json(found));
+std::string format_cup_forecast(const CupForecast& found, output_format format) {
+  if (format != output_format::json)
+    return format == output_format::csv ? cup_forecast_csv(found) : cup_forecast_text(found);
+  auto out = json::parse(message_json(found));
   out["seed"] = found.seed();
   return out.dump(json_indent) + '\n';
 }
@@ -292,22 +292,22 @@ std::string chance_text(const forecast::chance& x) {
 }
 
 std::string format_forecast(const forecast_heading& about, const forecast::season_forecast& found,
-                            nodes::output_format format) {
-  return format == nodes::output_format::json  ? forecast_json(about, found, "upcoming")
-         : format == nodes::output_format::csv ? forecast_csv(about, found)
-                                               : forecast_text(about, found);
+                            output_format format) {
+  return format == output_format::json  ? forecast_json(about, found, "upcoming")
+         : format == output_format::csv ? forecast_csv(about, found)
+                                        : forecast_text(about, found);
 }
 
 std::string format_matches(const forecast_heading& about, const forecast::season_forecast& found,
-                           nodes::output_format format) {
-  return format == nodes::output_format::json  ? forecast_json(about, found, "teams")
-         : format == nodes::output_format::csv ? matches_csv(about, found)
-                                               : matches_text(about, found);
+                           output_format format) {
+  return format == output_format::json  ? forecast_json(about, found, "teams")
+         : format == output_format::csv ? matches_csv(about, found)
+                                        : matches_text(about, found);
 }
 
-std::string format_evaluation(const forecast::evaluation& found, nodes::output_format format) {
-  return format == nodes::output_format::json
-           ? json::parse(nodes::message_json(to_message(found))).dump(json_indent) + '\n'
+std::string format_evaluation(const forecast::evaluation& found, output_format format) {
+  return format == output_format::json
+           ? json::parse(message_json(to_message(found))).dump(json_indent) + '\n'
            : evaluation_text(found);
 }
 

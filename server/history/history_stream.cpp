@@ -1,7 +1,7 @@
 #include "server/history/history_stream.hpp"
 
-#include "nodes/front/http/percent_encoding.hpp"
-#include "nodes/records/direct_json.hpp"
+#include "messages/runtime/direct_json.hpp"
+#include "text/percent_encoding.hpp"
 #include "touchline/options.pb.h"
 
 #include <nlohmann/json.hpp>
@@ -51,7 +51,7 @@ void offer_undo(history_entry& entry, uint32_t number, const google::protobuf::M
   const auto space = info.http.find(' ');
   auto path = info.http.substr(space + 1);
   // Fields with default values are written too: the server reads a missing one as "leave it".
-  auto body = nlohmann::json::parse(nodes::direct_json(command));
+  auto body = nlohmann::json::parse(direct_json(command));
   // Unused fields of this release are left out, because an older gateway would refuse them.
   const auto& values = *command.GetReflection();
   for (int i = 0; i < info.descriptor->field_count(); ++i)
@@ -65,8 +65,7 @@ void offer_undo(history_entry& entry, uint32_t number, const google::protobuf::M
     const auto name = path.substr(open + 1, length - 2);
     const auto& value = body[name];
     path.replace(open, length,
-                 value.is_string() ? front::percent_encoded(value.get<std::string>())
-                                   : value.dump());
+                 value.is_string() ? percent_encoded(value.get<std::string>()) : value.dump());
     body.erase(name);
   }
   entry.state = HistoryEntry::UNDOABLE;

@@ -6,12 +6,12 @@
 #include "messages/league/matches/match_desk.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/runtime/seen_revision.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
 #include "server/history/change_stream.hpp"
 #include "server/history/cup_entries.hpp"
 #include "server/history/history_log.hpp"
 #include "server/history/season_facts.hpp"
 #include "server/shared/reads/privacy_facts.hpp"
+#include "text/percent_encoding.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -320,9 +320,8 @@ private:
     entry.state = HistoryEntry::UNDOABLE;
     entry.undo.set_message("season.import");
     entry.undo.set_method("POST");
-    entry.undo.set_path("/v1/imports?undo=" + front::percent_encoded(fact.key)
-                        + "&into=" + front::percent_encoded(owner())
-                        + "&season=" + front::percent_encoded(key()));
+    entry.undo.set_path("/v1/imports?undo=" + percent_encoded(fact.key) + "&into="
+                        + percent_encoded(owner()) + "&season=" + percent_encoded(key()));
     confirm_undo_with(entry,
                       phrase("history.confirm-import", "Undo everything that this file changed?"));
   }

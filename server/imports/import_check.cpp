@@ -3,7 +3,6 @@
 #include "league/files/checks/continued_season.hpp"
 #include "league/files/checks/plan_check.hpp"
 #include "league/names/listed_words.hpp"
-#include "nodes/front/client/written_records.hpp"
 #include "server/imports/divisions/season_update.hpp"
 
 #include <algorithm>
@@ -25,7 +24,7 @@ constexpr size_t max_part_keys = 256;
 tl::expected<std::set<std::string>, refusal> keys_of_parts(nodes::league_access& access,
                                                            const std::string& key) {
   const std::string kind = "fixture-manager/";
-  if (const auto written = front::wait_for_records_of_kind(access, kind + key + "-*"); !written)
+  if (const auto written = access.wait_for_kind(kind + key + "-*"); !written)
     return tl::unexpected{written.error()};
   std::set<std::string> out;
   const auto prefix = kind + key + '-';

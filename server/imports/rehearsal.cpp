@@ -4,7 +4,6 @@
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/team_manager/team_index.hpp"
 #include "actors/league/team_manager/team_manager.hpp"
-#include "nodes/front/client/written_records.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "server/shared/formats/schedule_phrases.hpp"
 
@@ -16,7 +15,7 @@ namespace {
 
 template <class State>
 tl::expected<State, refusal> state_at(nodes::league_access& access, const std::string& address) {
-  if (const auto written = front::wait_for_records(access, address); !written)
+  if (const auto written = access.wait_for(address); !written)
     return tl::unexpected{written.error()};
   if (const auto last = access.store().last_position(address); last && *last == 0)
     return State{};

@@ -2,7 +2,6 @@
 
 #include "actors/league/season_rules.hpp"
 #include "league/files/season_label.hpp"
-#include "nodes/front/client/written_records.hpp"
 #include "server/imports/import_teams.hpp"
 #include "server/imports/local_times.hpp"
 #include "server/imports/planned_rows.hpp"
@@ -18,8 +17,7 @@ stored_seasons::stored_seasons(nodes::league_access& access, std::string league)
   : store_{access.store()},
     league_{std::move(league)},
     reads_{access} {
-  if (auto written = front::wait_for_records_of_kind(access, "fixture-manager/" + league_);
-      !written)
+  if (auto written = access.wait_for_kind("fixture-manager/" + league_); !written)
     failure_ = std::move(written.error());
   else if (auto keys = season_keys_of(store_, league_))
     keys_ = std::move(*keys);

@@ -7,10 +7,10 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/http/json_response.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/tenants/tenant_download.hpp"
 #include "nodes/tenants/tenant_load.hpp"
 #include "server/shared/gateway/route_groups.hpp"
+#include "text/percent_encoding.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -85,7 +85,7 @@ front::http_response league_load_response(league_services& services, bool replac
 
 void serve_league_load(league_services& services, const front::shared_exchange& x) {
   auto query = x->request.query;
-  const auto replace = front::take_parameter(query, "replace");
+  const auto replace = take_parameter(query, "replace");
   if (!query.empty() || (!replace.empty() && replace != "true" && replace != "false"))
     return x->refuse(front::wrong(
       INVALID_ARGUMENT, "The only parameter is replace, which is true or false.", "replace"));

@@ -3,12 +3,12 @@
 #include "actors/league/league_hosting/hosting_terms.hpp"
 #include "actors/league/league_hosting/league_hosting.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/access/ask_entity.hpp"
 #include "nodes/access/league_access.hpp"
-#include "nodes/security/password.hpp"
 #include "server/mail/letter_writer.hpp"
 #include "server/shared/email/smtp_connection.hpp"
 #include "touchline/effect.hpp"
+#include "touchline/entity_access.hpp"
+#include "touchline/signing.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -70,7 +70,7 @@ public:
       if (*allowed == mail_allowance::none)
         return hold(configured, *allowed, false);
       take.set_is_suspended(*allowed == mail_allowance::suspended);
-      const auto reply = client_.ask(nodes::random_hex(id_bytes), take);
+      const auto reply = client_.ask(random_hex(id_bytes), take);
       // Until an upgrade is finished, a suspension holds every email.
       if (take.is_suspended() && (reply.code == NOT_FOUND || reply.code == UNSUPPORTED))
         return hold(configured, *allowed, reply.code == NOT_FOUND);
@@ -95,7 +95,7 @@ private:
     if (check_key("", pyramid_))
       return mail_allowance::all;
     const auto terms = actors::read_hosting_terms(pyramid_, [this](auto question) {
-      return client_.ask(nodes::random_hex(id_bytes), std::move(question));
+      return client_.ask(random_hex(id_bytes), std::move(question));
     });
     if (!terms)
       return tl::unexpected{terms.error()};
@@ -105,7 +105,7 @@ private:
       return allowed;
     MailCount question;
     question.set_pyramid(pyramid_);
-    const auto sent = nodes::ask_entity<SentEmails>(client_, std::move(question));
+    const auto sent = client_.ask(std::move(question));
     // A queue cannot be held until an upgrade is finished.
     if (!sent && sent.error().code == UNSUPPORTED)
       return allowed;
@@ -119,12 +119,12 @@ private:
     MailHold command;
     command.set_is_suspended(spares_some);
     command.set_pyramid(pyramid_);
-    if (const auto reply = client_.ask(nodes::random_hex(id_bytes), command); !reply.ok())
+    if (const auto reply = client_.ask(random_hex(id_bytes), command); !reply.ok())
       return try_again("Cannot hold the league's emails: " + reply.text.text());
     // The operator's release may have come just before the hold.
     command.set_release(true);
     if (may_send(configured).value_or(allowed) != allowed)
-      client_.ask(nodes::random_hex(id_bytes), command);
+      client_.ask(random_hex(id_bytes), command);
     return {};
   }
 
@@ -210,7 +210,7 @@ private:
 
   /// Repeats the report itself, because another attempt would send the email again.
   void report(MailReport outcome) {
-    const auto id = "mail/" + std::to_string(outcome.letter()) + '/' + nodes::random_hex(id_bytes);
+    const auto id = "mail/" + std::to_string(outcome.letter()) + '/' + random_hex(id_bytes);
     for (auto reply = client_.ask(id, outcome); !reply.ok(); reply = client_.ask(id, outcome)) {
       // Until an upgrade is finished the queue cannot be paused, and the email is simply retried.
       if (reply.code == UNSUPPORTED) {

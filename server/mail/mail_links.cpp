@@ -4,10 +4,10 @@
 #include "messages/league/administration/mail.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "nodes/front/http/problem.hpp"
-#include "nodes/security/password.hpp"
 #include "server/mail/subscription_key.hpp"
 #include "server/shared/formats/email_language.hpp"
 #include "server/shared/formats/html.hpp"
+#include "touchline/signing.hpp"
 
 #include <algorithm>
 #include <string_view>
@@ -63,7 +63,7 @@ front::http_response page_about(const mail::subscription& what, const std::strin
 
 answer ask_about(const mail::subscription& what, const front::http_request& request,
                  actors::client& client) {
-  const auto id = nodes::random_hex(command_id_bytes);
+  const auto id = random_hex(command_id_bytes);
   if (request.method != "POST") {
     AccountGet get;
     get.set_account(what.account);

@@ -4,8 +4,8 @@
 #include "messages/league/administration/mail.hpp"
 #include "nodes/front/accounts/credentials.hpp"
 #include "nodes/front/accounts/email_directory.hpp"
-#include "nodes/security/password.hpp"
 #include "server/mail/mail_links.hpp"
+#include "touchline/signing.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -84,7 +84,7 @@ private:
 
   static std::string reset_id() {
     constexpr std::size_t id_bytes = 16;
-    return nodes::random_hex(id_bytes);
+    return random_hex(id_bytes);
   }
 
   front::gateway& services_;

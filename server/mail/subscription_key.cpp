@@ -1,6 +1,6 @@
 #include "server/mail/subscription_key.hpp"
 
-#include "nodes/security/base64.hpp"
+#include "touchline/signing.hpp"
 
 #include <charconv>
 
@@ -19,8 +19,8 @@ std::string signed_text(const subscription& x) {
 
 std::string subscription_key(const nodes::identity_key& key, const subscription& what) {
   auto content = signed_text(what);
-  return nodes::to_base64(content) + '.'
-         + nodes::to_base64(key.sign(purpose, content).substr(0, signature_bytes));
+  return to_base64(content) + '.'
+         + to_base64(key.sign(purpose, content).substr(0, signature_bytes));
 }
 
 std::optional<subscription> read_subscription(const nodes::identity_key& key,
@@ -28,8 +28,8 @@ std::optional<subscription> read_subscription(const nodes::identity_key& key,
   const auto point = text.find('.');
   if (point == std::string_view::npos)
     return std::nullopt;
-  const auto content = nodes::from_base64(text.substr(0, point));
-  const auto signature = nodes::from_base64(text.substr(point + 1));
+  const auto content = from_base64(text.substr(0, point));
+  const auto signature = from_base64(text.substr(point + 1));
   if (!content || !signature || !key.verify(purpose, *content, *signature, signature_bytes))
     return std::nullopt;
   const auto colon = content->rfind(':');

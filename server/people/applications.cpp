@@ -3,10 +3,10 @@
 #include "actors/league/entries/entry_approval.hpp"
 #include "actors/league/entries/entry_workflow.hpp"
 #include "messages/runtime/person_matcher.hpp"
-#include "nodes/access/ask_entity.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "server/people/applicants.hpp"
 #include "server/people/person_query.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <google/protobuf/empty.pb.h>
 
@@ -108,8 +108,7 @@ tl::expected<void, refusal> release_places(nodes::league_access& access,
   for (const auto& x : applications) {
     if (!actors::is_undecided(x.details))
       continue;
-    const auto done
-      = nodes::ask_entity<google::protobuf::Empty>(client, actors::settlement_of(x.details));
+    const auto done = client.ask(actors::settlement_of(x.details));
     // Release 0.4.0 refuses it. A gateway then frees the place later; see erased_applications.hpp.
     if (!done && done.error().code != UNSUPPORTED)
       return tl::unexpected{done.error()};

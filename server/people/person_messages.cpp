@@ -1,7 +1,7 @@
 #include "server/people/person_messages.hpp"
 
 #include "actors/league/local_date.hpp"
-#include "nodes/records/message_json.hpp"
+#include "messages/runtime/message_json.hpp"
 
 #include <array>
 
@@ -66,7 +66,7 @@ ListedPerson listed_person(const people_directory& directory, const person& who)
 }
 
 nlohmann::json fields_json(const google::protobuf::Message& message) {
-  return nlohmann::json::parse(nodes::message_json(message));
+  return nlohmann::json::parse(message_json(message));
 }
 
 uint32_t list_mentions(place_reader& places, const mention_list& list,

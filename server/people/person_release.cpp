@@ -9,8 +9,8 @@
 #include "messages/league/matches/match_sheets.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/pseudonym.hpp"
-#include "nodes/security/password.hpp"
 #include "server/people/league_states.hpp"
+#include "touchline/signing.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -53,7 +53,7 @@ private:
     constexpr size_t id_bytes = 16;
     if (failure_)
       return false;
-    const auto reply = client_.ask(nodes::random_hex(id_bytes), std::move(message));
+    const auto reply = client_.ask(random_hex(id_bytes), std::move(message));
     if (!reply.ok() && reply.code != CONFLICT && reply.code != NOT_FOUND
         && reply.code != INVALID_ARGUMENT)
       failure_ = refusal{reply.code, reply.text};

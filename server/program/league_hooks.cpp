@@ -9,7 +9,6 @@
 #include "messages/runtime/queries.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/http/common_phrases.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
 #include "server/accounts/confirmations.hpp"
 #include "server/entries/entry_routes.hpp"
@@ -23,6 +22,8 @@
 #include "server/shared/gateway/link_keys.hpp"
 #include "server/shared/gateway/route_groups.hpp"
 #include "server/shared/reads/optional_reads.hpp"
+#include "text/percent_encoding.hpp"
+#include "touchline/signing.hpp"
 
 #include <algorithm>
 #include <array>
@@ -88,7 +89,7 @@ std::optional<refusal> forward_hide(league_services& services, const front::exch
     return copies.error();
   for (const auto& copy : *copies) {
     constexpr size_t id_bytes = 16;
-    const auto reply = services.base.client_for(x.sender())->ask(nodes::random_hex(id_bytes), copy);
+    const auto reply = services.base.client_for(x.sender())->ask(random_hex(id_bytes), copy);
     if (!reply.ok())
       return refusal{reply.code, reply.text};
     services.rules.forget(copy.league());
@@ -161,7 +162,7 @@ void league_hooks::admit_visitor(const front::shared_exchange& x, std::function<
       && x->operation != "events.follow")
     return done(false);
   auto query = x->request.query;
-  services_.directory.find_public_league(from.level, front::take_parameter(query, "pyramid"), done);
+  services_.directory.find_public_league(from.level, take_parameter(query, "pyramid"), done);
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
@@ -179,7 +180,7 @@ std::string league_hooks::tenant_in_url(const front::http_request& request) cons
     return {};
   auto query = request.query;
   return std::string{
-    pyramid_of(front::take_parameter(query, path == "/v1/events" ? "league" : "pyramid"))};
+    pyramid_of(take_parameter(query, path == "/v1/events" ? "league" : "pyramid"))};
 }
 
 void league_hooks::complete_grant(Grant stored, front::grant_callback done) {
@@ -187,7 +188,7 @@ void league_hooks::complete_grant(Grant stored, front::grant_callback done) {
 }
 
 std::string league_hooks::take_url_credential(front::http_request& request) const {
-  return front::take_parameter(request.query, "key");
+  return take_parameter(request.query, "key");
 }
 
 tl::expected<front::grant_source, front::problem> league_hooks::accept_url_credential(

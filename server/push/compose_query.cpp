@@ -1,13 +1,13 @@
 // Decides what each subscriber is told, by the same rules as their pages.
-#include "nodes/access/ask_entity.hpp"
 #include "nodes/front/http/common_phrases.hpp"
-#include "nodes/security/sealed_text.hpp"
 #include "server/push/alert_text.hpp"
 #include "server/push/follower_rights.hpp"
 #include "server/push/push_routes.hpp"
 #include "server/push/push_target.hpp"
 #include "server/shared/formats/page_address.hpp"
 #include "server/shared/gateway/league_query.hpp"
+#include "touchline/entity_access.hpp"
+#include "touchline/signing.hpp"
 
 #include <algorithm>
 #include <map>
@@ -124,8 +124,7 @@ private:
 
   team_alerts for_link(const PushFollow& follow, const change_list& changes) {
     const auto key
-      = nodes::unseal_text(services_.base.key, push::link_purpose, follow.sealed_link())
-          .value_or("");
+      = services_.base.key.unseal(push::link_purpose, follow.sealed_link()).value_or("");
     const auto shared = wait_for_team_link(services_, key).and_then([this](const shared_team& x) {
       return read_shared_fixtures(services_, x.maker, x.place);
     });
@@ -177,7 +176,7 @@ query_result<PushCompose> compose_alerts(const PushCompose& asked, const league_
   PushBatchGet question;
   question.set_pyramid(asked.pyramid());
   question.set_mailing(asked.mailing());
-  const auto batch = nodes::ask_entity<PushBatch>(*client, question);
+  const auto batch = client->ask(question);
   if (!batch)
     return tl::unexpected{batch.error()};
   return alert_composer{query.services, *client, asked, *batch}.run();

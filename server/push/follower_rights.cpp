@@ -1,7 +1,7 @@
 #include "server/push/follower_rights.hpp"
 
 #include "messages/runtime/permissions.hpp"
-#include "nodes/access/ask_entity.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <future>
 #include <memory>
@@ -54,7 +54,7 @@ tl::expected<Grant, front::problem> rights_of_follower(league_services& services
   const tl::unexpected revoked{front::problem_of({UNAUTHENTICATED, {}})};
   AccountGet question;
   question.set_account(follow.account());
-  const auto account = nodes::ask_entity<AccountDetails>(*services.base.client_for({}), question);
+  const auto account = services.base.client_for({})->ask(question);
   if (!account && account.error().code != NOT_FOUND && account.error().code != INVALID_ARGUMENT)
     return tl::unexpected{front::problem_of(account.error())};
   if (!account || account->suspended())

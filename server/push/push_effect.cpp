@@ -3,11 +3,11 @@
 #include "actors/runtime/runtime.hpp"
 #include "nodes/access/query_client.hpp"
 #include "nodes/front/webhooks/webhook_connection.hpp"
-#include "nodes/security/base64.hpp"
 #include "nodes/security/web_push.hpp"
 #include "server/push/push_target.hpp"
 #include "touchline/effect.hpp"
 #include "touchline/retry_policy.hpp"
+#include "touchline/signing.hpp"
 #include "touchline/time.hpp"
 
 #include <nlohmann/json.hpp>
@@ -132,9 +132,8 @@ private:
   }
 
   verdict post(const target& to, const front::webhook_url& url, const PushAlerts::Alert& alert) {
-    const auto body
-      = nodes::encrypt_push(alert.payload(), nodes::from_base64(to.public_key).value_or(""),
-                            nodes::from_base64(to.secret).value_or(""));
+    const auto body = nodes::encrypt_push(alert.payload(), from_base64(to.public_key).value_or(""),
+                                          from_base64(to.secret).value_or(""));
     const auto authorization = tokens_.authorization(
       key_, audience_of(url), settings_.contact.empty() ? to.site : settings_.contact,
       time_.now_ms());

@@ -4,13 +4,10 @@
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/access/ask_entity.hpp"
 #include "nodes/front/accounts/credentials.hpp"
 #include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/http/json_response.hpp"
 #include "nodes/front/http/network_list.hpp"
-#include "nodes/security/base64.hpp"
-#include "nodes/security/sealed_text.hpp"
 #include "nodes/security/web_push.hpp"
 #include "server/push/follower_rights.hpp"
 #include "server/push/push_target.hpp"
@@ -19,6 +16,8 @@
 #include "server/shared/gateway/league_query.hpp"
 #include "server/shared/gateway/moved_teams.hpp"
 #include "server/shared/settings/league_settings.hpp"
+#include "touchline/entity_access.hpp"
+#include "touchline/signing.hpp"
 
 #include <array>
 #include <sstream>
@@ -68,8 +67,8 @@ tl::expected<push::target, front::problem> read_push_target(const nlohmann::json
   const auto site = front::parse_webhook_url(request.header("origin"));
   push::target out{url->text(), unpadded_key(body, "p256dh"), unpadded_key(body, "auth"),
                    site && site->is_https ? "https://" + site->where.host : std::string{}};
-  const bool has_key = nodes::is_push_public_key(nodes::from_base64(out.public_key).value_or(""));
-  if (!has_key || nodes::from_base64(out.secret).value_or("").size() != nodes::push_secret_bytes)
+  const bool has_key = nodes::is_push_public_key(from_base64(out.public_key).value_or(""));
+  if (!has_key || from_base64(out.secret).value_or("").size() != nodes::push_secret_bytes)
     return tl::unexpected{
       front::wrong(INVALID_ARGUMENT,
                    phrase("push.invalid-keys",
@@ -128,8 +127,8 @@ public:
       = wanted->pyramid() + ' ' + follow.team() + ' ' + device.device() + ' ' + follow.follow();
     // The renewal is complete in itself, because an endpoint that has expired is no longer stored.
     return front::json_response(
-      {{"receipt", nodes::seal_text(base_.key, receipt_purpose, receipt)},
-       {"renewal", nodes::seal_text(base_.key, renewal_purpose, wanted->SerializeAsString())}});
+      {{"receipt", base_.key.seal(receipt_purpose, receipt)},
+       {"renewal", base_.key.seal(renewal_purpose, wanted->SerializeAsString())}});
   }
 
   /// Needs no rights, so that it works after they have been lost.
@@ -137,7 +136,7 @@ public:
     const auto body = front::read_credentials(receipt_fields, x.request);
     if (!body)
       return front::response_of(body.error());
-    const auto receipt = nodes::unseal_text(base_.key, receipt_purpose, body->value("receipt", ""));
+    const auto receipt = base_.key.unseal(receipt_purpose, body->value("receipt", ""));
     if (!receipt)
       return front::json_response({{"removed", false}});
     team_place first;
@@ -156,8 +155,7 @@ private:
   /// Without the IP address, which would stay in the records.
   template <class Message>
   result_of_call<Message> ask(const Message& message) const {
-    return nodes::ask_entity<reply_of<Message>>(
-      *base_.client_for({.account = {}, .from = "match alerts"}), message);
+    return base_.client_for({.account = {}, .from = "match alerts"})->ask(message);
   }
 
   std::optional<front::problem> take(front::rate_limiter& limiter,
@@ -193,7 +191,7 @@ private:
   /// The earlier subscription, with the rights that its link or session has now.
   tl::expected<PushSubscribe, front::problem> admit_renewal(const std::string& renewal) const {
     PushSubscribe out;
-    if (!out.ParseFromString(nodes::unseal_text(base_.key, renewal_purpose, renewal).value_or(""))
+    if (!out.ParseFromString(base_.key.unseal(renewal_purpose, renewal).value_or(""))
         || out.device().follows_size() != 1)
       return tl::unexpected{
         front::wrong(INVALID_ARGUMENT,
@@ -202,7 +200,7 @@ private:
                      "renewal")};
     auto& follow = *out.mutable_device()->mutable_follows(0);
     if (!follow.sealed_link().empty()) {
-      const auto link = nodes::unseal_text(base_.key, push::link_purpose, follow.sealed_link());
+      const auto link = base_.key.unseal(push::link_purpose, follow.sealed_link());
       return admit_link(link.value_or(""), follow).map([&out](const team_place&) { return out; });
     }
     auto who = anonymous_follower();
@@ -242,7 +240,7 @@ private:
 
   tl::expected<team_place, front::problem> admit_link(const std::string& key,
                                                       PushFollow& follow) const {
-    follow.set_sealed_link(nodes::seal_text(base_.key, push::link_purpose, key));
+    follow.set_sealed_link(base_.key.seal(push::link_purpose, key));
     return wait_for_team_link(services_, key).and_then([this](const shared_team& x) {
       return read_shared_fixtures(services_, x.maker, x.place).map([&x](const shared_fixtures&) {
         return x.place;

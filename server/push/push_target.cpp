@@ -1,7 +1,6 @@
 #include "server/push/push_target.hpp"
 
-#include "nodes/security/base64.hpp"
-#include "nodes/security/sealed_text.hpp"
+#include "touchline/signing.hpp"
 
 #include <sstream>
 
@@ -14,12 +13,12 @@ constexpr std::string_view target_purpose = "touchline push target 1";
 } // namespace
 
 std::string seal_target(const nodes::identity_key& key, const target& to) {
-  return nodes::seal_text(key, target_purpose,
-                          to.endpoint + ' ' + to.public_key + ' ' + to.secret + ' ' + to.site);
+  return key.seal(target_purpose,
+                  to.endpoint + ' ' + to.public_key + ' ' + to.secret + ' ' + to.site);
 }
 
 std::optional<target> unseal_target(const nodes::identity_key& key, std::string_view text) {
-  const auto content = nodes::unseal_text(key, target_purpose, text);
+  const auto content = key.unseal(target_purpose, text);
   if (!content)
     return std::nullopt;
   target out;
@@ -29,7 +28,7 @@ std::optional<target> unseal_target(const nodes::identity_key& key, std::string_
 
 std::string opaque_id(const nodes::identity_key& key, std::string_view text) {
   constexpr size_t id_bytes = 16;
-  return nodes::to_base64(key.sign("touchline push id 1", text).substr(0, id_bytes));
+  return to_base64(key.sign("touchline push id 1", text).substr(0, id_bytes));
 }
 
 } // namespace touchline::push

@@ -3,10 +3,10 @@
 #include "messages/league/administration/usage.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/access_policy.hpp"
-#include "nodes/security/password.hpp"
 #include "server/quotas/usage_view.hpp"
 #include "server/shared/gateway/league_query.hpp"
 #include "server/shared/gateway/route_groups.hpp"
+#include "touchline/signing.hpp"
 
 #include <algorithm>
 
@@ -127,7 +127,7 @@ void note_hosting_command(league_services& services, const front::exchange& x) {
   release->set_pyramid(pyramid);
   release->set_release(true);
   constexpr size_t id_bytes = 16;
-  services.base.client.ask(nodes::random_hex(id_bytes), *catalogue_data::find(number_of<MailHold>),
+  services.base.client.ask(random_hex(id_bytes), *catalogue_data::find(number_of<MailHold>),
                            std::move(release), [](const answer&, int64_t) {});
 }
 

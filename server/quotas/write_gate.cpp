@@ -7,13 +7,12 @@
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/record.pb.h"
 #include "nodes/front/api/message_body.hpp"
-#include "nodes/front/client/written_records.hpp"
 #include "nodes/front/dispatch/gateway.hpp"
 #include "nodes/front/http/common_phrases.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
 #include "server/quotas/quota_demand.hpp"
 #include "server/shared/gateway/league_problems.hpp"
+#include "text/percent_encoding.hpp"
 
 #include <algorithm>
 #include <array>
@@ -58,7 +57,7 @@ std::string league_changed_by(const front::exchange& x) {
   if (key.empty())
     key = tenant_of_account(x.holder->account());
   if (key.empty())
-    key = front::take_parameter(query, "tenant");
+    key = take_parameter(query, "tenant");
   return std::string{pyramid_of(key)};
 }
 
@@ -195,7 +194,7 @@ tl::expected<bool, refusal> write_gate::is_repeated(const front::exchange& x) co
   const auto address = catalogue_data::first_address_of(*x.where.found->info, *x.message);
   if (!id || !address)
     return false;
-  if (const auto written = front::wait_for_records(runtime_.access, *address); !written)
+  if (const auto written = runtime_.access.wait_for(*address); !written)
     return tl::unexpected{written.error()};
   const auto& store = runtime_.access.store();
   const auto position = store.find_command(*address, *id).value_or(std::nullopt);

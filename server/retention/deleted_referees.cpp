@@ -4,10 +4,10 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/matches/match_sheets.hpp"
 #include "messages/runtime/accounts.hpp"
-#include "nodes/access/ask_entity.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/backup/restore/tenant_rules.hpp"
 #include "nodes/records/stored_state.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <set>
 
@@ -33,7 +33,7 @@ tl::expected<void, refusal> release_at_desk(const storage::store& from, actors::
       continue;
     nobody.set_number(match.fixture().number());
     // A desk that has switched appointments off, or has lost its season, shows no referees.
-    if (auto done = nodes::ask_entity<Appointment>(client, nobody);
+    if (auto done = client.ask(nobody);
         !done && done.error().code != CONFLICT && done.error().code != NOT_FOUND)
       return tl::unexpected{std::move(done.error())};
   }
@@ -70,7 +70,7 @@ tl::expected<void, refusal> release_deleted_referees(nodes::league_access& acces
     // Loading or restoring the league brings an account back.
     AccountGet question;
     question.set_account(account);
-    auto found = nodes::ask_entity<AccountDetails>(client, std::move(question));
+    auto found = client.ask(std::move(question));
     if (!found && found.error().code != NOT_FOUND)
       return tl::unexpected{std::move(found.error())};
     if (!found)
@@ -86,7 +86,7 @@ tl::expected<void, refusal> release_deleted_referees(nodes::league_access& acces
   RetentionRelease release;
   release.set_pyramid(pyramid);
   *release.mutable_accounts() = league.deleted_accounts();
-  return nodes::ask_entity<Retention>(client, std::move(release)).map([](const Retention&) {});
+  return client.ask(std::move(release)).map([](const Retention&) {});
 }
 
 } // namespace touchline::server

@@ -1,11 +1,11 @@
 #include "server/retention/retention_check.hpp"
 
 #include "actors/league/retention/retention.hpp"
-#include "nodes/access/ask_entity.hpp"
 #include "nodes/access/connect_access.hpp"
 #include "nodes/erasure/erasure_job.hpp"
 #include "server/people/person_erasure.hpp"
 #include "server/retention/departed_people.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <algorithm>
 #include <set>
@@ -30,7 +30,7 @@ public:
     review_.set_months(months);
     return finish_earlier_erasures()
       .and_then([this] { return find_people(); })
-      .and_then([this] { return nodes::ask_entity<Retention>(client_, review_); })
+      .and_then([this] { return client_.ask(review_); })
       .and_then([this](const Retention& league) { return erase_people(league); });
   }
 
@@ -94,9 +94,7 @@ private:
     rest.erase(std::remove_if(rest.begin(), rest.end(),
                               [&erased](const auto& x) { return erased.contains(x.ids(0)); }),
                rest.end());
-    return nodes::ask_entity<Retention>(client_, review_).map([&erased](const Retention&) {
-      return erased.size();
-    });
+    return client_.ask(review_).map([&erased](const Retention&) { return erased.size(); });
   }
 
   nodes::league_access& access_;

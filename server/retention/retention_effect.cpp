@@ -1,9 +1,9 @@
 #include "server/retention/retention_effect.hpp"
 
 #include "actors/league/retention/retention.hpp"
-#include "nodes/access/ask_entity.hpp"
 #include "server/retention/deleted_referees.hpp"
 #include "server/retention/retention_check.hpp"
+#include "touchline/entity_access.hpp"
 
 namespace touchline::server {
 
@@ -17,7 +17,7 @@ tl::expected<size_t, refusal> run_retention(const nodes::task_host& host,
   actors::client client{(*access)->system(), (*access)->routes(), time, (*access)->sending()};
   RetentionGet question;
   question.set_pyramid(pyramid);
-  const auto league = nodes::ask_entity<Retention>(client, std::move(question));
+  const auto league = client.ask(std::move(question));
   if (!league)
     return tl::unexpected{league.error()};
   if (auto done = release_deleted_referees(**access, client, pyramid, *league); !done)

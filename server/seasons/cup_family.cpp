@@ -5,12 +5,12 @@
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
-#include "nodes/security/password.hpp"
 #include "server/program/league_families.hpp"
 #include "server/seasons/clash_warnings.hpp"
 #include "server/seasons/league_season.hpp"
 #include "server/shared/formats/cup_output.hpp"
 #include "server/shared/terminal/league_names.hpp"
+#include "touchline/signing.hpp"
 
 #include <algorithm>
 #include <limits>
@@ -75,7 +75,7 @@ template <class Command>
 tl::expected<Cup, std::string> send_to_cup(shell::session& with, const Command& command) {
   constexpr size_t id_bytes = 16;
   const auto& info = *catalogue_data::find(number_of<Command>);
-  const auto id = nodes::random_hex(id_bytes);
+  const auto id = random_hex(id_bytes);
   const auto what = info.name + ' ' + command.league() + ' ' + command.season() + ", id " + id;
   const auto body = std::make_shared<const Command>(command);
   auto reply

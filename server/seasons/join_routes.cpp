@@ -17,6 +17,7 @@
 #include "server/seasons/old_registrations.hpp"
 #include "server/shared/reads/optional_reads.hpp"
 #include "touchline/entity.hpp"
+#include "touchline/signing.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -308,7 +309,7 @@ private:
     if (reads.failure())
       return reads.failure();
     for (const auto& command : commands)
-      if (const auto reply = client_->ask(nodes::random_hex(id_bytes), command);
+      if (const auto reply = client_->ask(random_hex(id_bytes), command);
           !reply.ok() && reply.code != UNSUPPORTED)
         return refusal{reply.code, reply.text};
     return std::nullopt;
@@ -377,7 +378,7 @@ private:
   template <class Command>
   std::optional<refusal> send_to(const std::string& pyramid, Command command) {
     command.set_pyramid(pyramid);
-    const auto reply = client_->ask(nodes::random_hex(id_bytes), command);
+    const auto reply = client_->ask(random_hex(id_bytes), command);
     return reply.ok() ? std::nullopt : std::optional{refusal{reply.code, reply.text}};
   }
 
@@ -390,7 +391,7 @@ private:
 
   template <class Command>
   league_outcome send(const Command& command) {
-    const auto reply = client_->ask(nodes::random_hex(id_bytes), command);
+    const auto reply = client_->ask(random_hex(id_bytes), command);
     if (!reply.ok())
       return refuse(reply.code, reply.text);
     League league;

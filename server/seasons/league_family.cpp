@@ -5,7 +5,7 @@
 #include "messages/league/competitions/tables.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/values.hpp"
-#include "nodes/records/message_json.hpp"
+#include "messages/runtime/message_json.hpp"
 #include "server/program/league_families.hpp"
 #include "server/shared/formats/table_format.hpp"
 #include "server/shared/terminal/league_names.hpp"
@@ -48,7 +48,7 @@ result show_teams(shell::session& with, const shell::invocation& how) {
   auto found = with.read<Teams>(question);
   if (!found)
     return tl::unexpected{found.error()};
-  reports::report out{nodes::to_json(*found),
+  reports::report out{to_json(*found),
                       reports::text_table{{{"Team"}, {"Name", false, 10}, {"Players", true}}, {}}};
   for (auto& x : found->teams())
     out.table->rows.push_back({x.team(), x.name(), std::to_string(x.players())});
@@ -71,8 +71,7 @@ result show_team(shell::session& with, const shell::invocation& how) {
   std::string balances;
   for (auto& x : team->balances())
     balances += (balances.empty() ? "" : ", ") + league::currency_text(x);
-  reports::report out{nodes::to_json(*team),
-                      reports::text_table{{{"Field"}, {"Value", false, 10}}, {}}};
+  reports::report out{to_json(*team), reports::text_table{{{"Field"}, {"Value", false, 10}}, {}}};
   out.table->rows
     = {{"team", team->team()},
        {"name", team->name()},
@@ -91,7 +90,7 @@ result show_squad(shell::session& with, const shell::invocation& how) {
   auto team = read_team(with, how);
   if (!team)
     return tl::unexpected{team.error()};
-  auto data = nodes::to_json(*team);
+  auto data = to_json(*team);
   reports::report out{data.contains("squad") ? data["squad"] : json::array(),
                       reports::text_table{{{"No", true},
                                            {"Position"},
@@ -112,7 +111,7 @@ result show_ledger(shell::session& with, const shell::invocation& how) {
   auto team = read_team(with, how);
   if (!team)
     return tl::unexpected{team.error()};
-  auto data = nodes::to_json(*team);
+  auto data = to_json(*team);
   reports::report out{
     json::object(),
     reports::text_table{{{"Kind"}, {"Amount", true}, {"Reference", false, 10, "for"}}, {}}};
@@ -169,7 +168,7 @@ result show_matches(shell::session& with, const shell::invocation& how, bool onl
     if ((only_played && !x.has_score()) || (!team.empty() && x.home() != team && x.away() != team)
         || (how.has("--open") && !is_open(x)))
       continue;
-    out.data.push_back(nodes::to_json(x));
+    out.data.push_back(to_json(x));
     std::vector<std::string> row{
       std::to_string(x.number()),  x.date(),       x.round(), names[x.home()],
       middle_of(x, list->rules()), names[x.away()]};

@@ -4,7 +4,6 @@
 #include "actors/league/pyramid/league_task.hpp"
 #include "actors/league/pyramid/pyramid.hpp"
 #include "actors/league/pyramid/rollover_plan.hpp"
-#include "nodes/front/client/written_records.hpp"
 #include "nodes/records/stream_folds.hpp"
 #include "server/seasons/rollover_preview.hpp"
 #include "server/shared/formats/schedule_phrases.hpp"
@@ -127,7 +126,7 @@ tl::expected<RolloverConfirm, refusal> read_rollover_choices(
   if (auto wrong = actors::check_league_key(request.pyramid()))
     return tl::unexpected{*wrong};
   const auto address = "pyramid/" + request.pyramid();
-  if (const auto written = front::wait_for_records(access, address); !written)
+  if (const auto written = access.wait_for(address); !written)
     return tl::unexpected{written.error()};
   auto attempt = std::make_shared<last_attempt>(request.season());
   nodes::stream_folds reader{access.store(), attempt->bytes()};

@@ -9,7 +9,6 @@
 #include "actors/league/team_manager/divisions.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/front/client/written_records.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "server/shared/formats/schedule_phrases.hpp"
 
@@ -87,7 +86,7 @@ tl::expected<RolloverPlan, refusal> preview_rollover(nodes::league_access& acces
   tl::expected<void, refusal> written;
   const auto stored = [&](const std::string& address) -> tl::expected<std::string, std::string> {
     if (written)
-      written = front::wait_for_records(access, address);
+      written = access.wait_for(address);
     if (!written)
       return tl::unexpected{written.error().text.text()};
     return nodes::read_state(access.store(), address);

@@ -1,9 +1,9 @@
 #include "server/sign_up/expiry_effect.hpp"
 
 #include "actors/league/sign_up/sign_up_register.hpp"
-#include "nodes/access/ask_entity.hpp"
 #include "server/deletion/unused_league.hpp"
 #include "touchline/effect.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -24,7 +24,7 @@ tl::expected<void, refusal> warn_unused_league(const std::string& pyramid, int64
                                                actors::client& client) {
   AccountGet question;
   question.set_account(actors::first_administrator(pyramid));
-  const auto to = nodes::ask_entity<AccountDetails>(client, std::move(question));
+  const auto to = client.ask(std::move(question));
   if (!to)
     return tl::unexpected{to.error()};
   if (to->mail().empty() || to->suspended())
@@ -92,7 +92,7 @@ tl::expected<void, refusal> run_expiry(const ExpiryRun& request, const mail::sig
     return tl::unexpected{review.error()};
   review->set_pyramid(request.pyramid());
   review->set_check_ms(request.check_ms());
-  return nodes::ask_entity<google::protobuf::Empty>(client, *review).map([](const auto&) {});
+  return client.ask(*review).map([](const auto&) {});
 }
 
 } // namespace touchline::server

@@ -4,7 +4,7 @@
 #include "actors/runtime/partitions/storage_refusal.hpp"
 #include "league/names/team_names.hpp"
 #include "nodes/records/tenant_addresses.hpp"
-#include "nodes/security/password.hpp"
+#include "touchline/signing.hpp"
 
 namespace touchline::server {
 
@@ -42,7 +42,7 @@ storage::result<bool> is_league_key_taken(const nodes::league_access& access,
 tl::expected<std::vector<std::string>, refusal> free_league_keys(const nodes::league_access& access,
                                                                  std::string_view name) {
   const auto stem = sign_up_key_stem(name);
-  const auto random_key = stem + '-' + nodes::random_hex(sign_up_suffix_bytes);
+  const auto random_key = stem + '-' + random_hex(sign_up_suffix_bytes);
   for (int i = 1; i <= numbered_sign_up_keys; ++i) {
     const auto key = i == 1 ? stem : stem + ('-' + std::to_string(i));
     const auto is_taken = is_league_key_taken(access, key);

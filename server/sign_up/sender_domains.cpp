@@ -2,7 +2,7 @@
 
 #include "actors/league/league_accounts/account_mail.hpp"
 #include "messages/league/administration/hosting.hpp"
-#include "nodes/access/ask_entity.hpp"
+#include "touchline/entity_access.hpp"
 
 namespace touchline::server {
 
@@ -16,7 +16,7 @@ tl::expected<mail_settings, refusal> mail_settings_for(const nodes::task_host& h
     host.system, host.runtime.routes(), host.runtime.time(), {.deadline_ms = timeout_ms}};
   HostingGet question;
   question.set_pyramid(pyramid);
-  const auto hosting = nodes::ask_entity<LeagueHosting>(client, std::move(question));
+  const auto hosting = client.ask(std::move(question));
   // During an upgrade from 0.3.0, no league has signed up.
   if (!hosting && hosting.error().code != UNSUPPORTED)
     return tl::unexpected{hosting.error()};

@@ -1,10 +1,10 @@
 #include "server/sign_up/sign_up_emails.hpp"
 
 #include "messages/runtime/account_name.hpp"
-#include "nodes/security/sealed_text.hpp"
 #include "server/shared/email/match_text.hpp"
 #include "server/shared/formats/email_language.hpp"
 #include "touchline/effect.hpp"
+#include "touchline/signing.hpp"
 
 namespace touchline::mail {
 
@@ -21,16 +21,15 @@ tl::expected<void, refusal> sign_up_emails::send_link(const SignUpMail& request)
   email.to_address = request.mail();
   email.subject
     = language.text_of(phrase("sign-up.email-subject", "Create your league on {site}", {site}));
-  email.parts
-    = {{.text = language.text_of(phrase(
-          "sign-up.email-text",
-          "Open this link to confirm your email address, name your league and choose a password.")),
-        .link = settings.address + "/#/sign-up/"
-                + nodes::seal_text(*key, sign_up_code_purpose, request.attempt()),
-        .label = language.text_of(phrase("sign-up.email-button", "Create your league"))},
-       {language.text_of(phrase("sign-up.email-note",
-                                "The link works once, until {date}. Do not share it with anyone.",
-                                {{"date", moment_text(request.expires_ms(), {})}}))}};
+  email.parts = {
+    {.text = language.text_of(phrase(
+       "sign-up.email-text",
+       "Open this link to confirm your email address, name your league and choose a password.")),
+     .link = settings.address + "/#/sign-up/" + key->seal(sign_up_code_purpose, request.attempt()),
+     .label = language.text_of(phrase("sign-up.email-button", "Create your league"))},
+    {language.text_of(phrase("sign-up.email-note",
+                             "The link works once, until {date}. Do not share it with anyone.",
+                             {{"date", moment_text(request.expires_ms(), {})}}))}};
   email.why = language.text_of(
     phrase("sign-up.email-footer",
            "Someone entered this address on {site}. If it was not you, ignore this email. Nothing "

@@ -5,19 +5,19 @@
 #include "actors/league/sign_up/sign_up_register.hpp"
 #include "messages/runtime/mail_address.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/access/ask_entity.hpp"
 #include "nodes/application/built_in_views.hpp"
 #include "nodes/front/accounts/credentials.hpp"
 #include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/dispatch/password_messages.hpp"
 #include "nodes/front/http/json_response.hpp"
-#include "nodes/security/sealed_text.hpp"
 #include "server/shared/formats/email_language.hpp"
 #include "server/shared/gateway/league_query.hpp"
 #include "server/shared/gateway/link_request_limits.hpp"
 #include "server/shared/settings/league_settings.hpp"
 #include "server/sign_up/free_keys.hpp"
 #include "server/sign_up/sign_up_emails.hpp"
+#include "touchline/entity_access.hpp"
+#include "touchline/signing.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -84,7 +84,7 @@ public:
     if (auto why = limits_.take(x, message.mail()))
       return front::response_of(*why);
     constexpr size_t attempt_bytes = 16;
-    message.set_attempt(nodes::random_hex(attempt_bytes));
+    message.set_attempt(random_hex(attempt_bytes));
     if (const auto& tag = mail::language_tagged(body->value("language", "")).tag; tag != "en")
       message.set_language(tag);
     message.set_lifetime_ms(settings_.link_lifetime_ms);
@@ -131,8 +131,7 @@ private:
   /// Without the IP address, because an erasure would not reach these records.
   template <class Reply, class Message>
   tl::expected<Reply, refusal> ask(const Message& message) const {
-    return nodes::ask_entity<Reply>(*services_.client_for({.account = {}, .from = "sign-up"}),
-                                    message);
+    return services_.client_for({.account = {}, .from = "sign-up"})->ask(message);
   }
 
   /// Without an operator, the first sign-up would end the set-up code and leave nobody in charge.
@@ -159,8 +158,7 @@ private:
 
   /// Empty if the code is not genuine.
   std::string attempt_in(const nlohmann::json& body) const {
-    return nodes::unseal_text(services_.key, mail::sign_up_code_purpose, body.value("code", ""))
-      .value_or("");
+    return services_.key.unseal(mail::sign_up_code_purpose, body.value("code", "")).value_or("");
   }
 
   tl::expected<SignUp, refusal> read_status(const std::string& attempt) const {

@@ -37,7 +37,7 @@ std::string outcome_lines(const league_report& x, bool is_first) {
 std::string to_text(const season_report& season) {
   std::string result;
   for (auto& x : season.leagues)
-    result += (result.empty() ? "" : "\n") + format_tables({x.table}, nodes::output_format::text)
+    result += (result.empty() ? "" : "\n") + format_tables({x.table}, output_format::text)
               + outcome_lines(x, result.empty());
   if (season.cup && !season.cup->winner.empty())
     result += '\n' + season.cup->name + ' ' + season.season + "\nWinners: " + season.cup->winner
@@ -76,8 +76,8 @@ std::string to_csv(const season_report& season) {
   std::string result;
   for (auto& x : season.leagues)
     for (auto& row : x.table.rows())
-      result += nodes::csv_field(season.season) + ',' + nodes::csv_field(x.table.league_name())
-                + ',' + csv_row(row) + ',' + outcome_of(x, row.name()) + '\n';
+      result += csv_field(season.season) + ',' + csv_field(x.table.league_name()) + ','
+                + csv_row(row) + ',' + outcome_of(x, row.name()) + '\n';
   return result;
 }
 
@@ -100,19 +100,18 @@ league_report report_league(const PyramidCreate& plan, int tier, LeagueTable tab
   return result;
 }
 
-std::string format_seasons(const std::vector<season_report>& seasons, nodes::output_format format) {
-  if (format == nodes::output_format::json) {
+std::string format_seasons(const std::vector<season_report>& seasons, output_format format) {
+  if (format == output_format::json) {
     json result = json::array();
     for (auto& x : seasons)
       result.push_back(to_json(x));
     return result.dump() + '\n';
   }
   std::string result;
-  if (format == nodes::output_format::csv)
+  if (format == output_format::csv)
     result = "season,league," + csv_headings() + ",outcome\n";
   for (auto& x : seasons)
-    result += format == nodes::output_format::csv ? to_csv(x)
-                                                  : (result.empty() ? "" : "\n") + to_text(x);
+    result += format == output_format::csv ? to_csv(x) : (result.empty() ? "" : "\n") + to_text(x);
   return result;
 }
 

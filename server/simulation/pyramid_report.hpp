@@ -47,6 +47,6 @@ league_report report_league(const PyramidCreate& plan, int tier, LeagueTable tab
 /// {"season", "leagues": [...]} with a table's object and "promoted", "play_off_winner" (null for
 /// none), "relegated"; `csv` has a line for each team in each season. A season with a cup has its
 /// finalists in `text`, and "cup": {"key", "name", "winner", "runner_up"} in `json`.
-std::string format_seasons(const std::vector<season_report>& seasons, nodes::output_format format);
+std::string format_seasons(const std::vector<season_report>& seasons, output_format format);
 
 } // namespace touchline::server

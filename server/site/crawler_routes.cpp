@@ -2,10 +2,10 @@
 #include "server/shared/gateway/route_groups.hpp"
 
 #include "messages/league/pyramid.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
 #include "server/shared/formats/page_address.hpp"
 #include "server/shared/gateway/league_query.hpp"
 #include "server/site/pages/sitemap.hpp"
+#include "text/percent_encoding.hpp"
 
 namespace touchline::server {
 
@@ -40,7 +40,7 @@ route_result serve_sitemap(const route_request& request, query_context& current)
     std::vector<std::string> paths;
     leagues.each({}, [&paths](const directory_reader::shared_league& league) {
       if (!league->divisions.empty())
-        paths.push_back("/sitemap.xml?league=" + front::percent_encoded(league->pyramid));
+        paths.push_back("/sitemap.xml?league=" + percent_encoded(league->pyramid));
       return true;
     });
     text = pages::sitemap_index(request.base_url, paths);

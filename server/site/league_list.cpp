@@ -5,7 +5,7 @@
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/api/json_schema.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
+#include "text/percent_encoding.hpp"
 
 #include <nlohmann/json.hpp>
 #include <spdlog/fmt/fmt.h>
@@ -62,10 +62,10 @@ nlohmann::json leagues_schema() {
 /// Unlike a query in the catalogue, this route ignores unknown parameters.
 tl::expected<league_list_query, front::problem> read_league_list_query(std::string query) {
   league_list_query out;
-  out.pyramid = front::take_parameter(query, "pyramid");
+  out.pyramid = take_parameter(query, "pyramid");
   if (auto why = check_key(field_names::league_key, out.pyramid); why && !out.pyramid.empty())
     return tl::unexpected{front::wrong(INVALID_ARGUMENT, *why, "pyramid")};
-  if (const auto after = front::take_parameter(query, "after"); !after.empty()) {
+  if (const auto after = take_parameter(query, "after"); !after.empty()) {
     const auto slash = after.find('/');
     out.after_pyramid = after.substr(0, slash);
     out.after_division = slash == std::string::npos ? "" : after.substr(slash + 1);
@@ -73,7 +73,7 @@ tl::expected<league_list_query, front::problem> read_league_list_query(std::stri
       return tl::unexpected{front::wrong(
         INVALID_ARGUMENT, "`after` must be the value of `next` from the previous page.", "after")};
   }
-  if (const auto limit = front::take_parameter(query, "limit"); !limit.empty()) {
+  if (const auto limit = take_parameter(query, "limit"); !limit.empty()) {
     const auto* end = std::to_address(limit.end());
     const auto [stop, failed] = std::from_chars(limit.data(), end, out.limit);
     if (failed != std::errc{} || stop != end || out.limit == 0 || out.limit > max_listed_leagues)

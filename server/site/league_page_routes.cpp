@@ -5,9 +5,9 @@
 #include "messages/league/site/site.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/http/entity_tag.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/front/page_files.hpp"
 #include "server/site/page_reader.hpp"
+#include "text/percent_encoding.hpp"
 
 #include <algorithm>
 
@@ -55,7 +55,7 @@ front::http_response page_without_content(league_services& services, const front
 front::http_response write_page(league_services& services, front::exchange& x) {
   constexpr unsigned not_found = 404;
   pages::page_query query;
-  if (const auto parameters = front::query_parameters(x.request.query))
+  if (const auto parameters = query_parameters(x.request.query))
     query.insert(parameters->begin(), parameters->end());
   const auto asked = query.find("language");
   const auto& words = pages::choose_language(asked == query.end() ? "" : asked->second,

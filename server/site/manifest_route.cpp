@@ -2,8 +2,8 @@
 #include "server/shared/gateway/route_groups.hpp"
 
 #include "nodes/front/http/packed_text.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/front/page_files.hpp"
+#include "text/percent_encoding.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -18,7 +18,7 @@ const front::page_file& plain_manifest() {
 std::string manifest_of(const LeagueHome& league) {
   auto manifest = nlohmann::json::parse(plain_manifest().bytes);
   // An app on an iPhone does not share the browser's storage, so its address names the league.
-  manifest["id"] = manifest["start_url"] = "/?league=" + front::percent_encoded(league.pyramid());
+  manifest["id"] = manifest["start_url"] = "/?league=" + percent_encoded(league.pyramid());
   if (!league.name().empty())
     manifest["name"] = manifest["short_name"] = league.name();
   if (!league.site().colour().empty())

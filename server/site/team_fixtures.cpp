@@ -6,7 +6,6 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
-#include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "server/exports/calendar_parts.hpp"
 #include "server/shared/gateway/link_keys.hpp"
@@ -89,7 +88,7 @@ tl::expected<std::vector<calendar_part>, front::problem> read_unfiltered_parts(
   if (list.teams().empty())
     return {};
   const auto address = "fixture-manager/" + list.league() + '/' + list.season();
-  if (const auto written = front::wait_for_records(services.base.access, address); !written)
+  if (const auto written = services.base.access.wait_for(address); !written)
     return tl::unexpected{front::problem_of(written.error())};
   const auto stamp_ms = last_change_ms(services.base.access.store(), address);
   if (!stamp_ms)

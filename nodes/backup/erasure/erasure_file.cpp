@@ -2,8 +2,8 @@
 
 #include "actors/runtime/entities/erasure_ledger.hpp"
 #include "nodes/backup/merged_backups.hpp"
-#include "nodes/security/password.hpp"
 #include "storage/private_files.hpp"
+#include "touchline/signing.hpp"
 
 #include <algorithm>
 #include <tuple>

@@ -6,7 +6,7 @@
 #include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/security/authentication.hpp"
-#include "nodes/security/password.hpp"
+#include "touchline/signing.hpp"
 
 #include <optional>
 #include <utility>
@@ -55,7 +55,7 @@ credential_request<TokenIssue> credential_issuer::log_in(const std::string& log_
         "The identity context granted a different account or token from the one requested.");
     return credential(nodes::sign_token(key, *grant));
   };
-  return credential_question<TokenIssue>{nodes::random_hex(16), std::move(issue), reply};
+  return credential_question<TokenIssue>{random_hex(16), std::move(issue), reply};
 }
 
 credential_request<AccountActivate> credential_issuer::activate(const Activation& asked) const {
@@ -70,7 +70,7 @@ credential_request<AccountActivate> credential_issuer::activate(const Activation
   auto reply = [account = shown->account](const answer& x) {
     return x.ok() ? credential(account) : failed(x.code, x.text);
   };
-  return credential_question<AccountActivate>{nodes::random_hex(16), std::move(message), reply};
+  return credential_question<AccountActivate>{random_hex(16), std::move(message), reply};
 }
 
 /// Whoever may invite may see the code.

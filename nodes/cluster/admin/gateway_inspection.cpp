@@ -2,11 +2,11 @@
 
 #include "messages/runtime/address_pattern.hpp"
 #include "messages/runtime/gateway_address.hpp"
+#include "messages/runtime/message_json.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/cluster/admin/operator_questions.hpp"
-#include "nodes/records/message_json.hpp"
 
 #include <charconv>
 #include <utility>
@@ -93,7 +93,7 @@ void gateway_inspection::inspect(const std::string& address, const reply_callbac
     Reply out;
     auto& shown = *out.mutable_admin()->mutable_inspection();
     *shown.mutable_actor() = found.gateway().status().actor();
-    shown.set_state(nodes::message_json(found.gateway().status().state()));
+    shown.set_state(message_json(found.gateway().status().state()));
     then(std::move(out));
   });
 }

@@ -1,6 +1,7 @@
 #include "nodes/cluster/admin/node_inspection.hpp"
 
 #include "actors/runtime/local_messages.hpp"
+#include "messages/runtime/message_json.hpp"
 #include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/cluster/admin/operator_questions.hpp"
 #include "nodes/cluster/admin/top_ranking.hpp"
@@ -8,7 +9,6 @@
 #include "nodes/cluster/health/node_metrics.hpp"
 #include "nodes/cluster/membership/node_messages.hpp"
 #include "nodes/cluster/reads/replica_reads.hpp"
-#include "nodes/records/message_json.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -304,7 +304,7 @@ void node_inspection::add_row(const std::shared_ptr<nodes::state_replay>& state,
           state->address(), store.last_position(state->address()).value_or(0), partition, self_id())
                            : to_row(store, found.rows.front(), partition, self_id());
     out.set_position(state->position());
-    out.set_state(nodes::to_json(state->state().state_message()).dump());
+    out.set_state(to_json(state->state().state_message()).dump());
     then(std::move(reply));
   };
   auto here = routes().here(partition);

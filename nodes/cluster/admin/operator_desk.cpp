@@ -12,7 +12,7 @@
 #include "nodes/cluster/peers/program_view.hpp"
 #include "nodes/configuration/cluster_configuration.hpp"
 #include "nodes/security/authentication.hpp"
-#include "nodes/security/password.hpp"
+#include "touchline/signing.hpp"
 
 #include <caf/send.hpp>
 
@@ -547,13 +547,12 @@ void operator_desk::audit(const task_ptr& x, const Reply& reply,
     if (!std::exchange(*answered, true))
       then(recorded);
   };
-  auto message = to_entity("audit/" + nodes::random_hex(16), record,
-                           [once, what = record.what()](const answer& a) {
-                             if (!a.ok())
-                               spdlog::error("could not record \"{}\" in the audit log: {}", what,
-                                             a.text);
-                             once(a.ok());
-                           });
+  auto message
+    = to_entity("audit/" + random_hex(16), record, [once, what = record.what()](const answer& a) {
+        if (!a.ok())
+          spdlog::error("could not record \"{}\" in the audit log: {}", what, a.text);
+        once(a.ok());
+      });
   message.patience_ms = audit_patience_ms;
   message.waits_for_room = true;
   ask_entity(std::move(message));

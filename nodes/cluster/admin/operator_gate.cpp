@@ -4,7 +4,7 @@
 #include "messages/runtime/account_name.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/security/account_roles.hpp"
-#include "nodes/security/base64.hpp"
+#include "touchline/signing.hpp"
 #include "touchline/view.hpp"
 
 #include <algorithm>
@@ -210,8 +210,8 @@ Session sign_session(const nodes::identity_key& key, const nodes::certificate_ho
   content.set_is_node(holder.is_node);
   auto bytes = content.SerializeAsString();
   Session out;
-  out.set_token(std::string{session_prefix} + nodes::to_base64(bytes) + '.'
-                + nodes::to_base64(key.sign(session_purpose, bytes)));
+  out.set_token(std::string{session_prefix} + to_base64(bytes) + '.'
+                + to_base64(key.sign(session_purpose, bytes)));
   out.set_expires_ms(expires_ms);
   return out;
 }
@@ -231,9 +231,8 @@ tl::expected<nodes::certificate_holder, refusal> read_session(const nodes::ident
   auto point = token.rfind('.');
   if (token.size() > max_session_bytes || !is_session(token) || point < session_prefix.size())
     return none();
-  auto bytes
-    = nodes::from_base64(token.substr(session_prefix.size(), point - session_prefix.size()));
-  auto signature = nodes::from_base64(token.substr(point + 1));
+  auto bytes = from_base64(token.substr(session_prefix.size(), point - session_prefix.size()));
+  auto signature = from_base64(token.substr(point + 1));
   SessionContent content;
   if (!bytes || !signature || !key.verify(session_purpose, *bytes, *signature, crypto_auth_BYTES)
       || !content.ParseFromString(*bytes) || !Role_IsValid(static_cast<int>(content.role())))

@@ -1,11 +1,12 @@
 #include "messages/runtime/account_deletion.hpp"
 #include "messages/runtime/accounts.hpp"
+#include "messages/runtime/message_json.hpp"
 #include "messages/runtime/second_factor.hpp"
 #include "nodes/access/league_session.hpp"
 #include "nodes/command_line/commands.hpp"
-#include "nodes/records/message_json.hpp"
 #include "nodes/security/password_input.hpp"
 #include "text/program_name.hpp"
+#include "touchline/signing.hpp"
 
 #include <algorithm>
 #include <cerrno>

@@ -1,11 +1,12 @@
 #include "nodes/command_line/commands/token_commands.hpp"
 
 #include "actors/runtime/identity/service_tokens.hpp"
+#include "messages/runtime/message_json.hpp"
 #include "nodes/access/league_session.hpp"
 #include "nodes/command_line/standard_output.hpp"
 #include "nodes/records/flow_text.hpp"
-#include "nodes/records/message_json.hpp"
 #include "nodes/reports/text_table.hpp"
+#include "touchline/signing.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -2,8 +2,8 @@
 
 #include "messages/runtime/queries.hpp"
 #include "nodes/cluster/peers/program_view.hpp"
-#include "nodes/security/password.hpp"
 #include "touchline/entity.hpp"
+#include "touchline/signing.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -72,7 +72,7 @@ tl::expected<void, refusal> client_core::submit(const google::protobuf::Message&
   if (auto wrong = session_ ? session_->check(*info, message) : nodes::check_not_internal(*info))
     return tl::unexpected{std::move(*wrong)};
   constexpr size_t id_bytes = 16;
-  auto id = request.id.empty() ? nodes::random_hex(id_bytes) : std::exchange(request.id, {});
+  auto id = request.id.empty() ? random_hex(id_bytes) : std::exchange(request.id, {});
   std::shared_ptr<google::protobuf::Message> copy{message.New()};
   copy->CopyFrom(message);
   const bool is_linearizable = request.level == read_consistency::linearizable;

@@ -2,7 +2,7 @@
 
 #include "actors/runtime/time/clock.hpp"
 #include "nodes/command_line/sandbox/confinement.hpp"
-#include "nodes/security/password.hpp"
+#include "touchline/signing.hpp"
 
 #include <fmt/format.h>
 
@@ -136,12 +136,12 @@ void sandbox_cluster::open() {
 
 sign_in sandbox_cluster::create_operator() {
   constexpr size_t password_bytes = 10;
-  sign_in out{"sandbox", nodes::random_hex(password_bytes)};
+  sign_in out{"sandbox", random_hex(password_bytes)};
   const auto create = [&] { return run({"account", "create", out.account, "--role", "operator"}); };
   auto result = create();
   // The backup may have an account of that name.
   if (result.status != 0) {
-    out.account += '-' + nodes::random_hex(2);
+    out.account += '-' + random_hex(2);
     result = create();
   }
   if (result.status == 0)

@@ -98,7 +98,7 @@ int run_sandbox(sandbox_arguments& args, const fs::path& folder) {
     return status;
   check_free_space(restored, args.node_count);
   auto options = shell_options(plan, restored);
-  options.format = nodes::format_named(args.format).value_or(options.format);
+  options.format = format_named(args.format).value_or(options.format);
   cluster_thread cluster{std::move(plan)};
   sandbox_shell attached{cluster, page, cluster.call(open_cluster)};
   std::cerr << '\n'

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "nodes/configuration/configuration.hpp"
-#include "nodes/configuration/output_format.hpp"
 #include "nodes/configuration/program_extension.hpp"
 #include "nodes/configuration/settings_file.hpp"
+#include "text/output_format.hpp"
 
 #include <cstdint>
 #include <filesystem>

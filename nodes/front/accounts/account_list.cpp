@@ -6,7 +6,7 @@
 #include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/api/operation_response.hpp"
 #include "nodes/front/http/json_response.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
+#include "text/percent_encoding.hpp"
 
 #include <nlohmann/json.hpp>
 

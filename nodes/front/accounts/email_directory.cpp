@@ -3,9 +3,8 @@
 #include "actors/runtime/identity/email_index.hpp"
 #include "messages/runtime/mail_address.hpp"
 #include "nodes/front/accounts/account_list.hpp"
-#include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/common_phrases.hpp"
-#include "nodes/security/password.hpp"
+#include "touchline/signing.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -17,7 +16,7 @@ namespace {
 constexpr std::size_t index_command_id_bytes = 16;
 
 std::string index_command_id() {
-  return "email-index/" + nodes::random_hex(index_command_id_bytes);
+  return "email-index/" + random_hex(index_command_id_bytes);
 }
 
 tl::expected<EmailIndexEntry, refusal> read_index_entry(actors::client& client,
@@ -71,7 +70,7 @@ tl::expected<void, refusal> add_to_index(actors::client& client,
 tl::expected<void, refusal> index_stored_accounts(nodes::league_access& access,
                                                   actors::client& client) {
   const std::string prefix = "identity/";
-  if (const auto written = wait_for_records_of_kind(access, "identity"); !written)
+  if (const auto written = access.wait_for_kind("identity"); !written)
     return tl::unexpected{written.error()};
   for (std::string after;;) {
     auto page = access.store().addresses(prefix, after, default_listed_accounts);

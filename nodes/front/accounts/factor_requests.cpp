@@ -2,7 +2,7 @@
 
 #include "actors/runtime/identity/factor_codes.hpp"
 #include "messages/runtime/second_factor.hpp"
-#include "nodes/security/password.hpp"
+#include "touchline/signing.hpp"
 
 #include <cctype>
 #include <cstdint>
@@ -39,7 +39,7 @@ std::string from_base32(std::string_view text) {
 /// Such as "3f9a1-c07be-52d48-e61b0".
 std::string draw_recovery_code() {
   constexpr size_t group = 5;
-  auto code = nodes::random_hex(actors::recovery_code_digits / 2);
+  auto code = random_hex(actors::recovery_code_digits / 2);
   for (auto at = group; at < code.size(); at += group + 1)
     code.insert(at, 1, '-');
   return code;
@@ -56,7 +56,7 @@ tl::expected<void, refusal> send_factor_command(Command command, const factor_re
   command.set_proof(*proof);
   command.set_code(request.code);
   command.set_wrapping_key(nodes::factor_wrapping_key(key, request.account));
-  const auto reply = accounts.client().ask(nodes::random_hex(16), command);
+  const auto reply = accounts.client().ask(random_hex(16), command);
   if (!reply.ok())
     return tl::unexpected{refusal{reply.code, reply.text}};
   return {};

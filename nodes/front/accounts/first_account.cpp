@@ -5,6 +5,7 @@
 #include "nodes/front/accounts/account_list.hpp"
 #include "nodes/front/page_files.hpp"
 #include "nodes/security/password.hpp"
+#include "touchline/signing.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -67,11 +68,11 @@ tl::expected<uint64_t, problem> invite(const std::string& account, const std::st
   create.set_account(account);
   create.set_name(name);
   create.set_role(OPERATOR);
-  auto reply = client.ask(nodes::random_hex(16), std::move(create));
+  auto reply = client.ask(random_hex(16), std::move(create));
   if (reply.code == ALREADY_EXISTS) {
     AccountInvite again;
     again.set_account(account);
-    reply = client.ask(nodes::random_hex(16), std::move(again));
+    reply = client.ask(random_hex(16), std::move(again));
   }
   AccountDetails details;
   if (!reply.ok() || !details.ParseFromString(reply.body))

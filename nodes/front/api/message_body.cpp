@@ -3,12 +3,12 @@
 #include "messages/runtime/header.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/records/message_fields.hpp"
 #include "nodes/records/message_rules.hpp"
 #include "nodes/records/needed_fields.hpp"
-#include "nodes/security/password.hpp"
+#include "text/percent_encoding.hpp"
 #include "text/trimmed.hpp"
+#include "touchline/signing.hpp"
 
 #include <google/protobuf/text_format.h>
 #include <google/protobuf/util/json_util.h>
@@ -363,7 +363,7 @@ tl::expected<std::string, problem> command_id(const http_request& request) {
   auto at = request.headers.find("idempotency-key");
   constexpr size_t drawn_bytes = 16;
   if (at == request.headers.end())
-    return nodes::random_hex(drawn_bytes);
+    return random_hex(drawn_bytes);
   std::string_view id = at->second;
   if (id.size() >= 2 && id.starts_with('"') && id.ends_with('"'))
     id = id.substr(1, id.size() - 2);

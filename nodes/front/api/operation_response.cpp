@@ -2,11 +2,11 @@
 
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/accounts.hpp"
+#include "messages/runtime/direct_json.hpp"
 #include "messages/runtime/queries.hpp"
 #include "nodes/front/api/gateway_extension.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/front/http/problem.hpp"
-#include "nodes/records/direct_json.hpp"
+#include "text/percent_encoding.hpp"
 
 #include <google/protobuf/text_format.h>
 
@@ -76,7 +76,7 @@ std::string filled(const route& x, const Message* body, const Message& message) 
 } // namespace
 
 std::string answer_json(const Message& body) {
-  auto text = nodes::plain_json(body);
+  auto text = plain_json(body);
   if (body.GetDescriptor() != AccountDetails::descriptor())
     return text;
   auto account = nlohmann::ordered_json::parse(text);
@@ -117,7 +117,7 @@ tl::expected<std::string, problem> text_of_read(const answered_operation& x) {
     return tl::unexpected{wrong(HANDLER_FAILED, "The reply of the query " + x.what.info->name
                                                   + " has text that is not valid UTF-8.")};
   if (is_query(*x.what.info) && !x.shown)
-    return nodes::direct_json(*body);
+    return direct_json(*body);
   if (!x.shown)
     return body ? answer_json(*body) : "{}";
   if (!body)

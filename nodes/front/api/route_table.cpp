@@ -1,7 +1,7 @@
 #include "nodes/front/api/route_table.hpp"
 
 #include "messages/runtime/queries.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
+#include "text/percent_encoding.hpp"
 
 #include <algorithm>
 

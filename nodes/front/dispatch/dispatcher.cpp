@@ -8,7 +8,7 @@
 #include "nodes/front/dispatch/conditions.hpp"
 #include "nodes/front/dispatch/consistency_headers.hpp"
 #include "nodes/front/http/common_phrases.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
+#include "text/percent_encoding.hpp"
 
 #include <algorithm>
 #include <iterator>

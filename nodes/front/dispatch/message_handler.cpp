@@ -11,7 +11,6 @@
 #include "nodes/access/last_administrator.hpp"
 #include "nodes/front/accounts/credentials.hpp"
 #include "nodes/front/api/message_body.hpp"
-#include "nodes/front/client/written_records.hpp"
 #include "nodes/front/dispatch/conditions.hpp"
 #include "nodes/front/dispatch/password_messages.hpp"
 #include "nodes/front/http/common_phrases.hpp"
@@ -77,7 +76,7 @@ void message_handler::send_command(const shared_exchange& x, std::string id) {
 
 void message_handler::check_account_deletion(const shared_exchange& x, std::string id) {
   const auto check = [this, x, id = std::move(id)] {
-    if (const auto written = wait_for_all_records(services_.access); !written)
+    if (const auto written = services_.access.wait_for_all(); !written)
       return x->refuse(problem_of(written.error()));
     if (const auto why = nodes::check_last_administrator(
           services_.access.store(), *x->holder, touchline::text_field(*x->message, "account")))
@@ -225,7 +224,7 @@ void message_handler::finish_with_stamp(const shared_exchange& x, const answer& 
   run_on(services_.pools.short_reads, x, [this, reply](const exchange& y) {
     const auto& what = *y.where.found;
     auto address = catalogue_data::addresses_of(*what.info, *y.message).front();
-    if (const auto written = wait_for_records(services_.access, address); !written)
+    if (const auto written = services_.access.wait_for(address); !written)
       return response_of(problem_of(written.error()));
     auto bytes = services_.access.store().read_record(address, reply.position);
     Record record;

@@ -4,7 +4,7 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/api/gateway_extension.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
+#include "text/percent_encoding.hpp"
 
 #include <algorithm>
 #include <map>

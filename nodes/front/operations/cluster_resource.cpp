@@ -7,10 +7,8 @@
 #include "nodes/access/top_report.hpp"
 #include "nodes/cluster/admin/gateway_link.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
-#include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/json_response.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/records/flow_json.hpp"
 #include "nodes/reports/cluster_reports.hpp"
 #include "nodes/reports/dead_letter_reports.hpp"
@@ -20,6 +18,7 @@
 #include "nodes/reports/view_reports.hpp"
 #include "nodes/reports/workflow_reports.hpp"
 #include "storage/limits.hpp"
+#include "text/percent_encoding.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -320,7 +319,7 @@ cluster_resource::result cluster_resource::show_history(const operator_request& 
     if (const auto why
         = cluster::check_authority(cluster::authority_of(how.caller), cluster::need::act))
       return tl::unexpected{problem_of(*why)};
-  if (const auto written = wait_for_all_records(services_.access); !written)
+  if (const auto written = services_.access.wait_for_all(); !written)
     return tl::unexpected{problem_of(written.error())};
   return data_of_report(
     reports::history_report({nodes::background_store_of(services_.access)},

@@ -1,6 +1,5 @@
 #include "nodes/front/operations/flow_resource.hpp"
 
-#include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/json_response.hpp"
 #include "nodes/front/http/problem.hpp"
@@ -81,7 +80,7 @@ http_response flow_response(nodes::league_access& access, const std::string& id,
   auto whole = nodes::read_flow(access.store(), id);
   // Steps may be acknowledged but not yet in the store. A completed flow has no further ones.
   if (whole && (whole->steps.empty() || !whole->summary.open.empty())) {
-    if (const auto written = wait_for_all_records(access); !written)
+    if (const auto written = access.wait_for_all(); !written)
       return response_of(problem_of(written.error()));
     whole = nodes::read_flow(access.store(), id);
   }

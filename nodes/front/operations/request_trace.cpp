@@ -1,7 +1,7 @@
 #include "nodes/front/operations/request_trace.hpp"
 
 #include "messages/runtime/trace_context.hpp"
-#include "nodes/security/password.hpp"
+#include "touchline/signing.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -38,14 +38,14 @@ void request_trace::begin(std::string_view brought) {
   else if (x)
     traceparent_ = to_traceparent(*x);
   else if (target_.spans && target_.ratio > 0)
-    if (auto trace_id = nodes::random_hex(trace_bytes); is_chosen(trace_id, target_.ratio))
+    if (auto trace_id = random_hex(trace_bytes); is_chosen(trace_id, target_.ratio))
       take_place(std::move(trace_id), {}, true);
 }
 
 void request_trace::take_place(std::string trace_id, std::string parent_id, bool sampled) {
   span_.trace_id = std::move(trace_id);
   span_.parent_id = std::move(parent_id);
-  span_.span_id = nodes::random_hex(span_bytes);
+  span_.span_id = random_hex(span_bytes);
   span_.is_request = true;
   traceparent_ = to_traceparent({span_.trace_id, span_.span_id, sampled});
   kept_ = sampled;

@@ -2,7 +2,7 @@
 
 #include "messages/runtime/text.hpp"
 #include "nodes/front/http/packed_text.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
+#include "text/percent_encoding.hpp"
 
 #include <algorithm>
 #include <array>

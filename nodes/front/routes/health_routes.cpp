@@ -1,10 +1,10 @@
 // Routes for load balancers and Prometheus.
 #include "nodes/cluster/reads/replica_reads.hpp"
 #include "nodes/front/http/common_phrases.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/front/operations/tenant_series.hpp"
 #include "nodes/front/routes/built_in_routes.hpp"
 #include "nodes/front/webhooks/webhook_sender.hpp"
+#include "text/percent_encoding.hpp"
 
 namespace touchline::front {
 

@@ -12,7 +12,7 @@
 #include "nodes/front/dispatch/password_messages.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/json_response.hpp"
-#include "nodes/security/base64.hpp"
+#include "touchline/signing.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -74,7 +74,7 @@ private:
   std::string decoy_account(const std::string& address) const {
     const auto secret
       = services_.key.sign("touchline decoy account", actors::email_digest(address));
-    return "email-" + actors::email_digest(nodes::to_base64(secret));
+    return "email-" + actors::email_digest(to_base64(secret));
   }
 
   /// Failures are counted apart from those with the user name, or a delay would reveal which name
@@ -84,7 +84,7 @@ private:
     constexpr std::size_t pseudonym_bytes = 6;
     const auto secret = services_.key.sign("touchline network", own_network(x.request.peer));
     return password_origin(services_, x, account,
-                           "by email " + nodes::to_base64(secret.substr(0, pseudonym_bytes)));
+                           "by email " + to_base64(secret.substr(0, pseudonym_bytes)));
   }
 
   password_outcome try_password(const exchange& x, const sign_in_request& request,

@@ -6,11 +6,10 @@
 #include "messages/runtime/account_name.hpp"
 #include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/api/message_body.hpp"
-#include "nodes/front/client/written_records.hpp"
 #include "nodes/front/events/event_request.hpp"
 #include "nodes/front/http/common_phrases.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/subscriptions/feed_scan.hpp"
+#include "text/percent_encoding.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -137,7 +136,7 @@ tl::expected<nlohmann::json, problem> read_json_object(
 }
 
 tl::expected<nodes::feed_end, problem> feed_end_of(gateway& services, const std::string& feed) {
-  if (const auto written = wait_for_records(services.access, nodes::feed_address(feed)); !written)
+  if (const auto written = services.access.wait_for(nodes::feed_address(feed)); !written)
     return tl::unexpected{problem_of(written.error())};
   return nodes::read_feed_end(services.access.store(), feed).map_error([](const auto&) {
     return wrong(UNAVAILABLE, records_unavailable());

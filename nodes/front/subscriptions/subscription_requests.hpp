@@ -2,10 +2,10 @@
 #pragma once
 
 #include "messages/runtime/subscriptions.hpp"
-#include "nodes/access/ask_entity.hpp"
 #include "nodes/access/league_event.hpp"
 #include "nodes/front/dispatch/gateway.hpp"
 #include "nodes/subscriptions/stored_feed.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -46,8 +46,7 @@ tl::expected<nlohmann::json, problem> read_json_object(
 /// Sends a message for the caller, and waits for its reply.
 template <class Reply, class Message>
 tl::expected<Reply, problem> ask_for(gateway& services, const exchange& x, Message message) {
-  return nodes::ask_entity<Reply>(*services.client_for(x.sender()), std::move(message))
-    .map_error(problem_of);
+  return services.client_for(x.sender())->ask(std::move(message)).map_error(problem_of);
 }
 
 tl::expected<nodes::feed_end, problem> feed_end_of(gateway& services, const std::string& feed);

@@ -1,7 +1,6 @@
 #include "nodes/front/views/lookup_source.hpp"
 
 #include "messages/runtime/access_policy.hpp"
-#include "nodes/front/client/written_records.hpp"
 #include "nodes/front/dispatch/gateway.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/views/stored_views.hpp"
@@ -32,7 +31,7 @@ read_result lookup_source::ask_entity(uint32_t number, read_client::shared_messa
 bool lookup_source::prepare_stream(const std::string& address) {
   if (!depend_on(address))
     return level_ == consistency::replica;
-  return wait_for_records(runtime_.access, address).has_value();
+  return runtime_.access.wait_for(address).has_value();
 }
 
 int64_t lookup_source::now_ms() const {

@@ -3,9 +3,9 @@
 #include "actors/runtime/time/clock.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/record.pb.h"
+#include "nodes/access/written_records.hpp"
 #include "nodes/cluster/reads/log_follower.hpp"
 #include "nodes/cluster/reads/paced_tail.hpp"
-#include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/views/view_place.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
@@ -145,7 +145,7 @@ std::unique_ptr<storage::store> view_keeper::implementation::open_store() const 
 /// An erased account loses even its tombstone, so its position may never be seen.
 bool view_keeper::implementation::wait_for_record(const std::string& address,
                                                   uint64_t position) const {
-  if (wait_for_position(access_, address, position))
+  if (nodes::wait_for_position(access_, address, position))
     return true;
   if (is_closed_ || !access_.wait_until_readable(view_timeout_ms))
     return false;
@@ -155,7 +155,7 @@ bool view_keeper::implementation::wait_for_record(const std::string& address,
 
 /// A scan of a store that lags behind the logs would miss changes for good.
 void view_keeper::implementation::wait_for_store() const {
-  while (!is_closed_ && !access_.wait_until_readable(entity_wait_ms))
+  while (!is_closed_ && !access_.wait_until_readable(nodes::entity_wait_ms))
     std::this_thread::sleep_for(view_retry_pause);
 }
 

@@ -6,7 +6,7 @@
 #include "messages/runtime/webhooks.hpp"
 #include "nodes/front/subscriptions/chat_message.hpp"
 #include "nodes/front/webhooks/webhook_connection.hpp"
-#include "nodes/security/password.hpp"
+#include "touchline/signing.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -28,7 +28,7 @@ constexpr int64_t webhook_closing_timeout_ms = 1'000;
 
 std::string random_webhook_id() {
   constexpr size_t id_bytes = 16;
-  return nodes::random_hex(id_bytes);
+  return random_hex(id_bytes);
 }
 
 /// How long a chat must wait before its next post. The last call is stored, so this holds whichever

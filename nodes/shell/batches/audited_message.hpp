@@ -1,9 +1,9 @@
 // Sends one of the runtime's own commands from the shell.
 #pragma once
 
-#include "nodes/security/password.hpp"
 #include "nodes/shell/command.hpp"
 #include "nodes/shell/session.hpp"
+#include "touchline/signing.hpp"
 
 #include <memory>
 #include <string>
@@ -13,7 +13,7 @@ namespace touchline::shell {
 
 inline std::string new_command_id() {
   constexpr size_t id_bytes = 16;
-  return nodes::random_hex(id_bytes);
+  return random_hex(id_bytes);
 }
 
 /// Sends a command and notes it in the audit log. Returns the reply's bytes.

@@ -160,7 +160,7 @@ batch_result run_batch(session& with, const invocation& how, const batch_targets
     out.before = batch_preview(with, targets, action, count) + "Nothing was changed.\n";
     return out;
   }
-  if (with.options().interactive || with.options().format == nodes::output_format::text)
+  if (with.options().interactive || with.options().format == output_format::text)
     std::cout << batch_preview(with, targets, action, max_listed_targets) << std::flush;
   const auto question = action.verb + ' ' + counted(count, action.noun, action.plural) + '?';
   if (const auto agreed = confirm(with, how, action.command, question); !agreed)

@@ -132,8 +132,8 @@ tl::expected<report, std::string> show_top(session& with, const invocation& how)
   if (!sample)
     return tl::unexpected{with.explain(sample.error())};
   with.pause(measuring_time);
-  if (!how.has("--once") && !how.has("--limit")
-      && with.options().format == nodes::output_format::text && full_screen::is_available())
+  if (!how.has("--once") && !how.has("--limit") && with.options().format == output_format::text
+      && full_screen::is_available())
     return watch_top(with, *query);
   return with.explained(with.questions().top(*query).map(
     [&](const top_answer& x) { return top_sample_report(*query, x, with.options().style.width); }));

@@ -115,7 +115,7 @@ int print_audit(const nodes::common_options& options) {
   auto dead = std::ranges::count_if(
     *open, [](const nodes::open_step& x) { return !x.dead_letter.empty(); });
   auto waiting = static_cast<int64_t>(open->size()) - dead;
-  if (options.format == nodes::output_format::json) {
+  if (options.format == output_format::json) {
     json out{{"adds_up", sound},
              {"messages_on_the_way", waiting},
              {"dead_letters", dead},

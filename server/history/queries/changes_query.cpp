@@ -1,8 +1,7 @@
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
-#include "nodes/front/client/written_records.hpp"
+#include "messages/runtime/direct_json.hpp"
 #include "nodes/front/http/common_phrases.hpp"
-#include "nodes/records/direct_json.hpp"
 #include "server/history/queries/history_queries.hpp"
 
 #include <map>
@@ -29,7 +28,7 @@ bool has_released_kind(const entry_group& group) {
 }
 
 void describe_change(const history_entry& entry, LeagueChanges::Entry& out) {
-  const auto json_of = [](const auto& value) { return value ? nodes::direct_json(*value) : ""; };
+  const auto json_of = [](const auto& value) { return value ? direct_json(*value) : ""; };
   const auto& fact = entry.facts.front();
   out.set_id(entry.id);
   out.set_at_ms(entry.handled_ms);
@@ -49,7 +48,7 @@ void describe_change(const history_entry& entry, LeagueChanges::Entry& out) {
 query_result<ChangesGet> list_changes(const ChangesGet& asked, const league_query& query) {
   if (const auto why = check_key(field_names::season_key, asked.season()))
     return query.invalid("season", *why);
-  if (const auto written = front::wait_for_all_records(query.access); !written)
+  if (const auto written = query.access.wait_for_all(); !written)
     return tl::unexpected{written.error()};
   auto& reader = query.services.histories.history;
   const auto found = reader.read({.season = asked.season(),

@@ -4,7 +4,6 @@
 #include "messages/league/matches/calendars.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/matches/match_desk.hpp"
-#include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "server/history/queries/history_queries.hpp"
 
@@ -102,7 +101,7 @@ query_result<HistoryGet> list_decisions(const HistoryGet& asked, const league_qu
   if (const auto checked = check_positive_numbers(asked, query); !checked)
     return tl::unexpected{checked.error()};
   const auto address = "fixture-manager/" + asked.league() + '/' + asked.season();
-  if (const auto written = front::wait_for_records(query.access, address); !written)
+  if (const auto written = query.access.wait_for(address); !written)
     return tl::unexpected{written.error()};
   const size_t limit = asked.has_limit() ? asked.limit() : max_history_entries;
   const auto page = query.services.histories.history.read(

@@ -1,7 +1,6 @@
 #include "server/history/queries/history_queries.hpp"
 
 #include "messages/league/administration/history.hpp"
-#include "nodes/front/client/written_records.hpp"
 #include "server/history/league_history.hpp"
 #include "server/history/queries/secretary_history.hpp"
 #include "server/shared/gateway/route_groups.hpp"
@@ -13,7 +12,7 @@ namespace {
 
 query_result<HistoryRequest> list_league_history(const HistoryRequest& asked,
                                                  const league_query& query) {
-  if (const auto written = front::wait_for_all_records(query.access); !written)
+  if (const auto written = query.access.wait_for_all(); !written)
     return tl::unexpected{written.error()};
   return read_joined_structure(query.current.views(), asked.pyramid())
     .and_then([&](const auto& found) {

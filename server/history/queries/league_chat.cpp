@@ -4,7 +4,7 @@
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/front/client/written_records.hpp"
+#include "nodes/access/written_records.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "server/history/history_text.hpp"
 #include "server/history/public_news.hpp"
@@ -60,7 +60,7 @@ public:
     const auto rules = services_.published.wait_for(address);
     const auto season = address.substr(address.rfind('/') + 1);
     const auto news
-      = !rules.is_assumed && front::wait_for_position(services_.base.access, address, position)
+      = !rules.is_assumed && nodes::wait_for_position(services_.base.access, address, position)
           ? read_news(rules, season, position)
           : std::nullopt;
     for (const auto& x : news.value_or(std::vector<phrase>{}))

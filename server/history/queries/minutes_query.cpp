@@ -1,6 +1,5 @@
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
-#include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "server/history/minute_book.hpp"
 #include "server/history/queries/history_queries.hpp"
@@ -55,7 +54,7 @@ query_result<MinutesGet> list_minutes(const MinutesGet& asked, const league_quer
   if (!wanted)
     return tl::unexpected{wanted.error()};
   const auto address = "fixture-manager/" + asked.league() + '/' + asked.season();
-  if (const auto written = front::wait_for_records(query.access, address); !written)
+  if (const auto written = query.access.wait_for(address); !written)
     return tl::unexpected{written.error()};
   auto& reader = query.services.histories.minutes;
   const auto exists = has_season(reader.store(), address);

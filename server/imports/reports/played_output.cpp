@@ -21,8 +21,8 @@ nlohmann::ordered_json played_json(const played_season& season) {
 
 } // namespace
 
-std::string format_played(const std::vector<played_season>& seasons, nodes::output_format format) {
-  if (format == nodes::output_format::json) {
+std::string format_played(const std::vector<played_season>& seasons, output_format format) {
+  if (format == output_format::json) {
     auto all = nlohmann::ordered_json::array();
     for (const auto& x : seasons)
       all.push_back(played_json(x));
@@ -36,8 +36,7 @@ std::string format_played(const std::vector<played_season>& seasons, nodes::outp
   for (const auto& x : seasons)
     if (x.cup)
       out.append(out.empty() ? "" : "\n")
-        .append(format == nodes::output_format::csv ? cup_output_csv(*x.cup)
-                                                    : cup_output_text(*x.cup));
+        .append(format == output_format::csv ? cup_output_csv(*x.cup) : cup_output_text(*x.cup));
   return out;
 }
 

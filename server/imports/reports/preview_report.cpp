@@ -5,11 +5,11 @@
 #include "league/files/tables/column_names.hpp"
 #include "league/files/tables/written_score.hpp"
 #include "messages/league/matches/match_rules.hpp"
-#include "nodes/configuration/output_format.hpp"
 #include "nodes/reports/text_table.hpp"
 #include "server/imports/reports/report_phrases.hpp"
 #include "server/imports/reports/row_account.hpp"
 #include "server/imports/reports/update_text.hpp"
+#include "text/output_format.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -169,23 +169,23 @@ std::string grid_csv(const import_job& job) {
     out.append(",").append(what == column::score ? "home_goals,away_goals"
                                                  : league::field_name(what));
   for (const auto& x : job.interpretation().grid().unused)
-    out += ',' + nodes::csv_field("unused: " + x);
+    out += ',' + csv_field("unused: " + x);
   for (const auto& [x, season] : placed_rows(job)) {
     const auto& row = *x.row;
     const auto is_comment = row.is_skipped || x.reason.code() == "file.competition-skipped"
                             || x.reason.code() == "file.row-stage-skipped"
                             || (!row.text.empty() && row[column::home].empty());
-    out += "\r\n" + nodes::csv_field(is_comment ? "# " + row.id + ' ' + row.text : row.id) + ','
-           + nodes::csv_field(season != nullptr ? season->plan.season : "");
+    out += "\r\n" + csv_field(is_comment ? "# " + row.id + ' ' + row.text : row.id) + ','
+           + csv_field(season != nullptr ? season->plan.season : "");
     for (const auto what : league::grid_fields) {
       const auto cell = shown_cell(row, season, what);
       const auto dash = what == column::score ? std::min(cell.find('-'), cell.size()) : cell.size();
-      out += ',' + nodes::csv_field(cell.substr(0, dash));
+      out += ',' + csv_field(cell.substr(0, dash));
       if (what == column::score)
-        out += ',' + nodes::csv_field(cell.substr(std::min(dash + 1, cell.size())));
+        out += ',' + csv_field(cell.substr(std::min(dash + 1, cell.size())));
     }
     for (const auto& cell : row.unused)
-      out += ',' + nodes::csv_field(cell);
+      out += ',' + csv_field(cell);
   }
   return out + "\r\n";
 }

@@ -2,11 +2,11 @@
 
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
 #include "server/imports/import_options.hpp"
 #include "server/imports/reports/interpretation_report.hpp"
 #include "server/imports/reports/preview_report.hpp"
 #include "server/imports/reports/update_text.hpp"
+#include "text/percent_encoding.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -71,8 +71,8 @@ std::optional<front::problem> read_import_parameter(const std::string& name,
 }
 
 std::string path_of(const season_update& update) {
-  return "/v1/leagues/" + front::percent_encoded(update.league) + "/seasons/"
-         + front::percent_encoded(update.season);
+  return "/v1/leagues/" + percent_encoded(update.league) + "/seasons/"
+         + percent_encoded(update.season);
 }
 
 json json_of(const season_update& update, const league::season_file& season) {
@@ -157,12 +157,12 @@ tl::expected<import_parameters, front::problem> read_import_parameters(
   const front::http_request& request) {
   constexpr unsigned bad_request = 400;
   constexpr unsigned unsupported_media_type = 415;
-  const auto parameters = front::query_parameters(request.query);
+  const auto parameters = query_parameters(request.query);
   if (!parameters)
     return tl::unexpected{
       front::problem{bad_request, INVALID_ARGUMENT,
                      "The URL's query string cannot be decoded, or has more than "
-                       + std::to_string(front::max_query_parameters) + " parameters."}};
+                       + std::to_string(max_query_parameters) + " parameters."}};
   import_parameters out;
   for (const auto& [name, value] : *parameters)
     if (auto why = read_import_parameter(name, value, out))

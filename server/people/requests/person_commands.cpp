@@ -59,7 +59,7 @@ int list_people(const nodes::common_options& options, const person_arguments& ar
   for (const auto* who : people::search_everyone(*directory, args.name, mentioned))
     if (!args.only_duplicates || !who->duplicates.empty())
       found.push_back(*who);
-  if (options.format != nodes::output_format::json)
+  if (options.format != output_format::json)
     return print_person_text(found.empty() ? "Nobody was found.\n"
                                            : people_table(*directory, found));
   auto list = nlohmann::json::array();
@@ -89,7 +89,7 @@ int show_person(const nodes::common_options& options, const person_arguments& ar
     if (!found)
       return nodes::fail(found.error().text);
     auto shown = people::details_json(*found);
-    if (options.format == nodes::output_format::json)
+    if (options.format == output_format::json)
       return print_person_text(person_json_text(shown));
     shown["summary"]["texts"].clear();
     auto out = people::export_text(shown) + '\n' + namesake_lines(directory, who);

@@ -3,8 +3,8 @@
 #include "messages/league/competitions/cups.hpp"
 #include "messages/league/matches/calendars.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/security/password.hpp"
 #include "server/shared/reads/season_client.hpp"
+#include "touchline/signing.hpp"
 
 #include <algorithm>
 #include <set>
@@ -30,7 +30,7 @@ tl::expected<Reply, refusal> preview_in(nodes::league_access& access, const Leag
   constexpr size_t id_bytes = 16;
   season_client client{access};
   Reply out;
-  client.post("preview/" + nodes::random_hex(id_bytes), std::move(command), [&](const answer& x) {
+  client.post("preview/" + random_hex(id_bytes), std::move(command), [&](const answer& x) {
     if (!x.ok())
       client.fail({x.code, x.text});
     else if (!out.ParseFromString(x.body))

@@ -2,7 +2,7 @@
 
 #include "league/files/season_label.hpp"
 #include "messages/league/matches/match_rules.hpp"
-#include "nodes/records/message_json.hpp"
+#include "messages/runtime/message_json.hpp"
 #include "server/shared/formats/table_format.hpp"
 #include "text/counted.hpp"
 
@@ -158,14 +158,14 @@ std::string cup_status(const Cup& cup) {
 
 reports::report bracket_report(const Cup& cup, uint32_t stage) {
   constexpr size_t narrowest = 8;
-  reports::report out{nodes::to_json(cup), reports::text_table{{{"Round", false, narrowest},
-                                                                {"No", true},
-                                                                {"Date"},
-                                                                {"Home", false, narrowest},
-                                                                {"Score"},
-                                                                {"Away", false, narrowest},
-                                                                {"Winner", false, narrowest}},
-                                                               {}}};
+  reports::report out{to_json(cup), reports::text_table{{{"Round", false, narrowest},
+                                                         {"No", true},
+                                                         {"Date"},
+                                                         {"Home", false, narrowest},
+                                                         {"Score"},
+                                                         {"Away", false, narrowest},
+                                                         {"Winner", false, narrowest}},
+                                                        {}}};
   for (const auto& x : cup.stages())
     if (stage == 0 || x.stage() == stage)
       add_stage_rows(cup, x, out.table->rows);
@@ -183,7 +183,7 @@ std::string cup_output_text(const Cup& cup) {
   for (const auto& stage : cup.stages())
     for (const auto& group : stage.groups())
       out.before.append(group.name()).append("\n").append(rows_text(table_of_group(group))) += '\n';
-  return print(out, nodes::output_format::text, {}) + '\n' + winner_line(cup);
+  return print(out, output_format::text, {}) + '\n' + winner_line(cup);
 }
 
 nlohmann::ordered_json cup_result_json(const Cup& cup) {
@@ -209,8 +209,8 @@ std::string cup_output_csv(const Cup& cup) {
           continue;
         for (const auto& cell : {stage.name(), group, x.date(), cup_team_name(cup, x.home()),
                                  cup_team_name(cup, x.away()), cup_score_text(x)})
-          out.append(nodes::csv_field(cell)) += ',';
-        out.append(nodes::csv_field(cup_team_name(cup, winner))) += '\n';
+          out.append(csv_field(cell)) += ',';
+        out.append(csv_field(cup_team_name(cup, winner))) += '\n';
       }
     };
     for (const auto& group : stage.groups())

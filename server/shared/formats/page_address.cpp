@@ -2,7 +2,7 @@
 
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
+#include "text/percent_encoding.hpp"
 
 #include <algorithm>
 #include <array>
@@ -31,7 +31,7 @@ std::optional<std::vector<std::string>> names_in(std::string_view path) {
   std::vector<std::string> out;
   while (!path.empty()) {
     const auto part = path.substr(0, path.find('/'));
-    auto name = front::percent_decoded(part);
+    auto name = percent_decoded(part);
     if (!name)
       return std::nullopt;
     if (!name->empty())
@@ -89,7 +89,7 @@ page_address read_page_address(std::string_view path) {
 std::string path_of(std::initializer_list<std::string_view> names) {
   std::string out;
   for (const auto name : names)
-    out.append("/").append(front::percent_encoded(name));
+    out.append("/").append(percent_encoded(name));
   return out;
 }
 

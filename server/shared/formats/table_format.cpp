@@ -75,7 +75,7 @@ std::string to_csv(const std::vector<LeagueTable>& tables) {
   std::string out = (several ? "season," : "") + csv_headings() + '\n';
   for (auto& table : tables)
     for (auto& x : table.rows())
-      out += (several ? nodes::csv_field(table.season()) + ',' : "") + csv_row(x) + '\n';
+      out += (several ? csv_field(table.season()) + ',' : "") + csv_row(x) + '\n';
   return out;
 }
 
@@ -100,10 +100,10 @@ std::string rows_text(const LeagueTable& table) {
   return out + table_notes(table);
 }
 
-std::string format_tables(const std::vector<LeagueTable>& tables, nodes::output_format format) {
-  if (format == nodes::output_format::csv)
+std::string format_tables(const std::vector<LeagueTable>& tables, output_format format) {
+  if (format == output_format::csv)
     return to_csv(tables);
-  if (format == nodes::output_format::json) {
+  if (format == output_format::json) {
     if (tables.size() == 1)
       return table_json(tables.front()).dump() + '\n';
     json seasons = json::array();
@@ -155,13 +155,13 @@ std::string csv_headings() {
 }
 
 std::string csv_row(const Standing& x) {
-  auto out = std::to_string(x.position()) + ',' + nodes::csv_field(x.name());
+  auto out = std::to_string(x.position()) + ',' + csv_field(x.name());
   for (int64_t n : std::initializer_list<int64_t>{x.played(), x.won(), x.drawn(), x.lost(),
                                                   x.goals_for(), x.goals_against(),
                                                   goal_difference(x), x.points(), x.deducted()})
     out += ',' + std::to_string(n);
-  return out + ',' + nodes::csv_field(x.note()) + ',' + std::to_string(x.place()) + ','
-         + nodes::csv_field(x.decided_by()) + ',' + nodes::csv_field(x.group());
+  return out + ',' + csv_field(x.note()) + ',' + std::to_string(x.place()) + ','
+         + csv_field(x.decided_by()) + ',' + csv_field(x.group());
 }
 
 std::string place_text(const LeagueTable& table, const Standing& row) {

@@ -3,7 +3,7 @@
 
 #include "messages/league/competitions/tables.hpp"
 #include "messages/league/values.hpp"
-#include "nodes/configuration/output_format.hpp"
+#include "text/output_format.hpp"
 
 #include <string>
 #include <vector>
@@ -15,7 +15,7 @@ namespace touchline::server {
 /// One table or several, ending with a line feed. `text` is a table as a newspaper prints it,
 /// `json` the object that the README describes ("seasons" around several), `csv` has a line of
 /// headings, and a season column when several.
-std::string format_tables(const std::vector<LeagueTable>& tables, nodes::output_format format);
+std::string format_tables(const std::vector<LeagueTable>& tables, output_format format);
 
 /// The headings, rows and notes of a table as text, without its title.
 std::string rows_text(const LeagueTable& table);

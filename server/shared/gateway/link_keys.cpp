@@ -4,8 +4,7 @@
 #include "messages/league/privacy/disclosure.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "nodes/front/http/common_phrases.hpp"
-#include "nodes/security/base64.hpp"
-#include "nodes/security/sealed_text.hpp"
+#include "touchline/signing.hpp"
 
 #include <charconv>
 #include <optional>
@@ -28,11 +27,11 @@ std::string_view purpose_of(link_scope scope) {
 std::optional<std::string> content_of_key(const nodes::identity_key& key, std::string_view text,
                                           link_scope needed) {
   if (needed == link_scope::team)
-    return nodes::unseal_text(key, purpose_of(needed), text);
+    return key.unseal(purpose_of(needed), text);
   const auto point = text.find('.');
-  auto content = nodes::from_base64(text.substr(0, point));
+  auto content = from_base64(text.substr(0, point));
   const auto signature
-    = point == std::string_view::npos ? std::nullopt : nodes::from_base64(text.substr(point + 1));
+    = point == std::string_view::npos ? std::nullopt : from_base64(text.substr(point + 1));
   if (content && signature)
     for (const auto scope : {needed, link_scope::league})
       if (key.verify(purpose_of(scope), *content, *signature, link_signature_bytes))
@@ -101,9 +100,9 @@ std::string link_key(const nodes::identity_key& key, link_scope scope, const std
   const auto content = maker + ':' + link.account() + ':' + std::to_string(link.invitation());
   // A user name is often a person's name, which parents must not be able to read from the key.
   if (scope == link_scope::team)
-    return nodes::seal_text(key, purpose_of(scope), content);
-  return nodes::to_base64(content) + '.'
-         + nodes::to_base64(key.sign(purpose_of(scope), content).substr(0, link_signature_bytes));
+    return key.seal(purpose_of(scope), content);
+  return to_base64(content) + '.'
+         + to_base64(key.sign(purpose_of(scope), content).substr(0, link_signature_bytes));
 }
 
 bool has_scope(const nodes::identity_key& key, std::string_view text, link_scope needed) {

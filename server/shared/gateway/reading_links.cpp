@@ -8,13 +8,13 @@
 #include "messages/league/privacy/link_accounts.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
+#include "messages/runtime/direct_json.hpp"
 #include "messages/runtime/revision.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/accounts/credentials.hpp"
-#include "nodes/records/direct_json.hpp"
-#include "nodes/security/password.hpp"
 #include "server/shared/gateway/link_keys.hpp"
 #include "server/shared/gateway/moved_teams.hpp"
+#include "touchline/signing.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -102,7 +102,7 @@ Link describe_link(const AccountDetails& x) {
 front::http_response done_with(const Link& body, unsigned status = 200) {
   front::http_response out;
   out.status = status;
-  out.body = nodes::direct_json(body);
+  out.body = direct_json(body);
   out.set("Content-Type", "application/json");
   out.set("Cache-Control", "no-store");
   return out;
@@ -129,7 +129,7 @@ tl::expected<std::string, front::problem> pyramid_for(const std::string& league,
 }
 
 tl::expected<AccountDetails, front::problem> send(actors::client& client, const auto& message) {
-  auto reply = client.ask(nodes::random_hex(drawn_bytes), message);
+  auto reply = client.ask(random_hex(drawn_bytes), message);
   AccountDetails details;
   if (reply.ok() && details.ParseFromString(reply.body))
     return details;

@@ -4,7 +4,6 @@
 #include "nodes/access/membership_report.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/map_revisions.hpp"
-#include "nodes/front/client/written_records.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "server/shared/formats/schedule_phrases.hpp"
 
@@ -15,7 +14,7 @@ namespace {
 tl::expected<actors::TeamManagerState, refusal> stored_team_manager(nodes::league_access& access,
                                                                     const std::string& pyramid) {
   const auto address = "team-manager/" + pyramid;
-  if (const auto written = front::wait_for_records(access, address); !written)
+  if (const auto written = access.wait_for(address); !written)
     return tl::unexpected{written.error()};
   auto state = nodes::read_state_of<actors::TeamManagerState>(access.store(), address);
   if (!state)

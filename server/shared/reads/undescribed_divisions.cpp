@@ -3,7 +3,6 @@
 #include "actors/league/pyramid/league_description.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/pyramid.hpp"
-#include "nodes/front/client/written_records.hpp"
 #include "server/shared/formats/schedule_phrases.hpp"
 #include "server/shared/reads/known_seasons.hpp"
 
@@ -58,9 +57,7 @@ tl::expected<void, refusal> add_undescribed_divisions(nodes::league_access& acce
   const auto listed = actors::listed_keys(described);
   std::vector<actors::undescribed_division> found;
   for (const auto& tenant : agreed_tenants(reads, described)) {
-    if (const auto written
-        = front::wait_for_records_of_kind(access, "fixture-manager/" + tenant + '*');
-        !written)
+    if (const auto written = access.wait_for_kind("fixture-manager/" + tenant + '*'); !written)
       return tl::unexpected{written.error()};
     const auto keys = only ? *only : stored_competitions(access, tenant);
     if (!keys)

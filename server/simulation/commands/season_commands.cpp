@@ -219,7 +219,7 @@ int run_default_node(const season_options& options, bool fresh, const season_gue
                  ? "All " + std::to_string(last.recorded_before)
                      + " results were already recorded. Use --fresh to play the season again.\n"
                  : "";
-  auto status = nodes::print_result(format_played({last}, nodes::output_format::text) + '\n'
+  auto status = nodes::print_result(format_played({last}, output_format::text) + '\n'
                                     + sponsor_lines(last) + '\n' + (*access)->summary() + found);
   if (status != 0 || !guest)
     return status;
@@ -270,7 +270,7 @@ int import_season(const season_options& options, const std::filesystem::path& fi
   else if (!is_open)
     if (auto done = job->import(**access, importer); !done)
       return nodes::fail(done.error().text);
-  const auto status = nodes::print_result(options.format == nodes::output_format::json
+  const auto status = nodes::print_result(options.format == output_format::json
                                             ? import_json(*job, is_preview)
                                             : import_text(*job, is_preview || is_open));
   return is_open && !is_preview ? nodes::fail(obstacle_text(*job)) : status;

@@ -3,7 +3,7 @@
 #include "messages/league/competitions/tables.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "nodes/records/message_json.hpp"
+#include "messages/runtime/message_json.hpp"
 #include "server/imports/reports/interpretation_report.hpp"
 #include "server/imports/reports/played_output.hpp"
 #include "server/imports/season_files.hpp"
@@ -200,7 +200,7 @@ result draft_fixtures(shell::session& with, const shell::invocation& how) {
   auto made = draft_list(*text, *about, today, search);
   if (!made)
     return tl::unexpected{made.error()};
-  reports::report out{nodes::to_json(made->list)};
+  reports::report out{to_json(made->list)};
   out.before = timetable::list_text(made->wishes, made->draft) + '\n'
                + timetable::calendar_text(made->wishes, made->draft) + '\n'
                + timetable::report_text(made->wishes, made->draft);

@@ -2,9 +2,9 @@
 
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
 #include "server/site/pages/match_html.hpp"
 #include "server/site/pages/table_html.hpp"
+#include "text/percent_encoding.hpp"
 
 #include <algorithm>
 
@@ -141,8 +141,8 @@ page search_page(const SearchRequest& request, const SearchResults& found, const
   if (items.empty())
     items = words.text_of(phrase("page.nothing-found", "Nothing was found. Try fewer words."));
   if (!found.next().empty())
-    items += link("/search?q=" + front::percent_encoded(request.q())
-                    + "&after=" + front::percent_encoded(found.next()),
+    items += link("/search?q=" + percent_encoded(request.q())
+                    + "&after=" + percent_encoded(found.next()),
                   words.text_of(phrase("page.more-results", "Show more")), "button");
   out.content += classed("div", "card", {items});
   return out;

@@ -1,6 +1,6 @@
 #include "server/site/pages/page.hpp"
 
-#include "nodes/records/message_json.hpp"
+#include "messages/runtime/message_json.hpp"
 #include "server/shared/formats/page_address.hpp"
 #include "text/text_direction.hpp"
 #include "text/trimmed.hpp"
@@ -55,7 +55,7 @@ html head_of(const page& what, const std::string& origin) {
   // The page takes the league's colours from here until it has read them.
   meta("name", "league", pyramid);
   if (!pyramid.empty())
-    meta("name", "site", nodes::message_json(site));
+    meta("name", "site", message_json(site));
   if (!what.structured_data.empty())
     out += structured_data(what.structured_data);
   return out;

@@ -7,8 +7,8 @@
 #include "messages/league/administration/undo.pb.h"
 #include "messages/league/matches/schedules.pb.h"
 #include "messages/runtime/catalogue.hpp"
-#include "nodes/records/direct_json.hpp"
-#include "nodes/records/message_json.hpp"
+#include "messages/runtime/direct_json.hpp"
+#include "messages/runtime/message_json.hpp"
 
 #include <google/protobuf/descriptor.pb.h>
 #include <google/protobuf/dynamic_message.h>
@@ -91,8 +91,8 @@ BOOST_AUTO_TEST_CASE(direct_json_gives_the_same_value_as_protobuf) {
             ->New()};
         if (depth >= 0)
           fill(*x, depth);
-        BOOST_TEST(nlohmann::json::parse(nodes::direct_json(*x)).dump()
-                     == nlohmann::json::parse(nodes::message_json(*x)).dump(),
+        BOOST_TEST(nlohmann::json::parse(direct_json(*x)).dump()
+                     == nlohmann::json::parse(message_json(*x)).dump(),
                    x->GetTypeName() << " at depth " << depth);
       }
 }
@@ -114,7 +114,7 @@ BOOST_AUTO_TEST_CASE(plain_json_gives_the_same_text_as_protobuf_for_every_reply)
       const auto comparable = [](const std::string& text) {
         return GOOGLE_PROTOBUF_VERSION < 4'022'000 ? text : nlohmann::json::parse(text).dump();
       };
-      BOOST_TEST(comparable(nodes::plain_json(*x)) == comparable(nodes::message_json(*x)),
+      BOOST_TEST(comparable(plain_json(*x)) == comparable(message_json(*x)),
                  x->GetTypeName() << " at depth " << depth);
     }
   BOOST_TEST(replies > 300U);
@@ -132,7 +132,7 @@ BOOST_AUTO_TEST_CASE(plain_json_leaves_proto2_to_protobuf) {
   static google::protobuf::DescriptorPool pool;
   google::protobuf::DynamicMessageFactory factory;
   const auto& empty = *factory.GetPrototype(pool.BuildFile(file)->message_type(0));
-  BOOST_TEST(nodes::plain_json(empty) == nodes::message_json(empty));
+  BOOST_TEST(plain_json(empty) == message_json(empty));
 }
 
 BOOST_AUTO_TEST_CASE(a_map_is_written_in_the_order_of_its_keys) {
@@ -142,6 +142,6 @@ BOOST_AUTO_TEST_CASE(a_map_is_written_in_the_order_of_its_keys) {
     (*entry.mutable_home_grounds())[{name}] = "park";
     expected.append(expected.empty() ? "{\"" : ",\"").append(1, name).append(R"(":"park")");
   }
-  const auto written = nodes::message_json(entry);
+  const auto written = message_json(entry);
   BOOST_TEST(written.find(expected) != std::string::npos, written);
 }

@@ -6,6 +6,7 @@
 #include "messages/runtime/accounts.hpp"
 #include "nodes/security/authentication.hpp"
 #include "tests/support/actors/test_node.hpp"
+#include "touchline/signing.hpp"
 
 #include <fstream>
 #include <iterator>

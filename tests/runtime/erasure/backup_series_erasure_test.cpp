@@ -10,9 +10,9 @@
 #include "nodes/erasure/erasure_job.hpp"
 #include "nodes/erasure/person_survey.hpp"
 #include "nodes/records/flow_text.hpp"
-#include "nodes/security/password.hpp"
 #include "tests/support/backup/backed_up_store.hpp"
 #include "tests/support/backup/scheduled_backups.hpp"
+#include "touchline/signing.hpp"
 
 #include <google/protobuf/text_format.h>
 

@@ -6,10 +6,10 @@
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/access/tenant_deletion.hpp"
 #include "nodes/erasure/node_purge.hpp"
-#include "nodes/security/password.hpp"
 #include "tests/runtime/erasure/raw_traces.hpp"
 #include "tests/support/actors/test_node.hpp"
 #include "tests/support/small_disk.hpp"
+#include "touchline/signing.hpp"
 
 #include <future>
 

@@ -15,10 +15,10 @@
 #include "nodes/erasure/stored_erasures.hpp"
 #include "nodes/records/state_replay.hpp"
 #include "nodes/records/stored_state.hpp"
-#include "nodes/security/password.hpp"
 #include "server/league_application.hpp"
 #include "storage/streams/memory_store.hpp"
 #include "tests/support/actors/test_node.hpp"
+#include "touchline/signing.hpp"
 #include "touchline/testing.hpp"
 
 #include <google/protobuf/text_format.h>

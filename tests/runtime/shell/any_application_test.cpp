@@ -1,10 +1,10 @@
 // The shell and the readers of records in a process whose application is not the league.
 #include <boost/test/unit_test.hpp>
 
+#include "messages/runtime/message_json.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/backup/restore/tenant_rules.hpp"
 #include "nodes/records/message_fields.hpp"
-#include "nodes/records/message_json.hpp"
 #include "nodes/records/record_json.hpp"
 #include "nodes/records/state_replay.hpp"
 #include "nodes/records/stored_flows.hpp"
@@ -48,11 +48,11 @@ struct installed {
 json typed(std::vector<std::string> fields) {
   fields.emplace_back("box=a");
   const auto made = nodes::make_message(*catalogue_data::find("box.fill"), fields);
-  return made ? nodes::to_json(**made) : json(made.error());
+  return made ? to_json(**made) : json(made.error());
 }
 
 std::string text_of(const shell::report& x) {
-  return print(x, nodes::output_format::text, {});
+  return print(x, output_format::text, {});
 }
 
 std::string help_on(const std::string& topic) {

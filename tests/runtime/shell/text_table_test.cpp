@@ -65,7 +65,7 @@ BOOST_AUTO_TEST_CASE(csv_has_everything_uncut_and_quotes_what_needs_it) {
 }
 
 BOOST_AUTO_TEST_CASE(a_report_without_a_table_is_a_line_for_each_member_as_csv) {
-  using touchline::nodes::output_format;
+  using touchline::output_format;
   auto what = sentence("Done.", {{"node", 2}});
   BOOST_TEST(print(what, output_format::csv, {}) == "field,value\nmessage,Done.\nnode,2\n");
   BOOST_TEST(print(what, output_format::json, {}) == "{\"message\":\"Done.\",\"node\":2}\n");

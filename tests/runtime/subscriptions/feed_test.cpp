@@ -5,7 +5,6 @@
 #include "actors/runtime/subscriptions/feed.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/runtime/deletion.hpp"
-#include "nodes/access/ask_entity.hpp"
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/front/subscriptions/subscription_events.hpp"
 #include "nodes/subscriptions/feed_collector.hpp"
@@ -13,6 +12,7 @@
 #include "nodes/subscriptions/feed_scan.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/temporary_folder.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <memory>
 #include <string>
@@ -64,7 +64,7 @@ public:
     message.set_league(league);
     message.set_team(team);
     message.set_name(team);
-    ask_entity<TeamRef>(*client, message).value();
+    client->ask(message).value();
     BOOST_TEST(access->settle(30'000));
   }
 

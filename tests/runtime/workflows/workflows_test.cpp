@@ -2,10 +2,10 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "messages/runtime/message_json.hpp"
 #include "messages/runtime/payload.hpp"
 #include "messages/runtime/workflows.hpp"
 #include "nodes/application/open_workflows.hpp"
-#include "nodes/records/message_json.hpp"
 #include "nodes/simulation/kit/test_cluster.hpp"
 #include "tests/runtime/workflows/steps_application.hpp"
 
@@ -324,7 +324,7 @@ BOOST_AUTO_TEST_CASE(a_journal_is_shown_by_its_fields_and_without_secrets) {
   *state.add_journal()->mutable_input()->mutable_message()
     = touchline::message_payload(touchline::number_of<Begin>, begin);
   BOOST_TEST(
-    touchline::nodes::to_json(state).dump()
+    touchline::to_json(state).dump()
     == R"({"journal":[{"input":{"message":{"body":{"script":"saga"},"name":"job.begin"}}}]})");
 }
 

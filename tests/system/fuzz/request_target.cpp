@@ -3,6 +3,7 @@
 #include "messages/league/values.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/codec.hpp"
+#include "messages/runtime/message_json.hpp"
 #include "messages/runtime/permissions.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/accounts/credentials.hpp"
@@ -11,7 +12,6 @@
 #include "nodes/front/http/chunked_body.hpp"
 #include "nodes/front/http/http_reading.hpp"
 #include "nodes/front/http/network_list.hpp"
-#include "nodes/records/message_json.hpp"
 #include "nodes/security/authentication.hpp"
 #include "server/exports/accept_header.hpp"
 #include "server/imports/requests/season_import.hpp"
@@ -126,7 +126,7 @@ void take_message(const front::route_match& where, const front::http_request& re
   bool allowed = false;
   for (auto role : {VIEWER, TEAM_OWNER, LEAGUE_ADMINISTRATOR, OPERATOR})
     allowed |= !check_permission(grant_of(role), info, **message);
-  nodes::message_json(**message);
+  message_json(**message);
   catalogue_data::addresses_of(info, **message);
   // What an entity is told has been looked at by its partition.
   must(!check_text_fields(**message), "a message that was read has text in UTF-8");
@@ -204,7 +204,7 @@ std::string request_for(const front::route& x) {
                                           : "ash");
   }
   auto is_read = x.info->mode == message_mode::read;
-  return sent(x.method, target, is_read ? "" : nodes::message_json(*message),
+  return sent(x.method, target, is_read ? "" : message_json(*message),
               "Idempotency-Key: \"k-1\"\r\n");
 }
 

@@ -1,13 +1,13 @@
 // Season files in every format, with and without options.
 #include "messages/runtime/header.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
 #include "server/imports/import_options.hpp"
 #include "server/imports/outcome_check.hpp"
 #include "server/imports/reports/interpretation_report.hpp"
 #include "server/imports/reports/preview_report.hpp"
 #include "server/imports/reports/row_account.hpp"
 #include "tests/system/fuzz/fuzz_target.hpp"
+#include "text/percent_encoding.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -93,8 +93,8 @@ void check(server::import_job& job) {
 /// Takes the options from a query string, and ignores those that are not valid.
 server::import_request request_of(std::string_view query, std::string_view bytes) {
   server::import_request out{.bytes = std::string{bytes}};
-  for (const auto& [name, value] : front::query_parameters(query).value_or(
-         std::vector<std::pair<std::string, std::string>>{})) {
+  for (const auto& [name, value] :
+       query_parameters(query).value_or(std::vector<std::pair<std::string, std::string>>{})) {
     if (check_name("", value))
       continue;
     if (name == "file")

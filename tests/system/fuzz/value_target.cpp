@@ -5,10 +5,10 @@
 #include "messages/runtime/text.hpp"
 #include "messages/runtime/trace_context.hpp"
 #include "nodes/front/webhooks/webhook_url.hpp"
-#include "nodes/security/base64.hpp"
 #include "server/shared/email/smtp_reply.hpp"
 #include "tests/system/fuzz/fuzz_target.hpp"
 #include "text/text_encoding.hpp"
+#include "touchline/signing.hpp"
 
 #include <algorithm>
 
@@ -48,8 +48,8 @@ void take(std::string_view input) {
   }
   if (const auto trace = read_traceparent(input))
     must(is_traceparent(to_traceparent(*trace)), "a trace header can be read back");
-  if (const auto bytes = nodes::from_base64(input))
-    must(nodes::to_base64(*bytes) == input, "bytes have only one Base64 form");
+  if (const auto bytes = from_base64(input))
+    must(to_base64(*bytes) == input, "bytes have only one Base64 form");
   if (!actors::check_crest(input))
     must(input.starts_with("\x89PNG") || input.starts_with("\xff\xd8"), "a crest is PNG or JPEG");
   if (const auto read = read_text(input))

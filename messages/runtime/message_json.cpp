@@ -1,4 +1,4 @@
-#include "nodes/records/message_json.hpp"
+#include "messages/runtime/message_json.hpp"
 
 #include "messages/runtime/payload.hpp"
 #include "messages/runtime/redact.hpp"
@@ -8,7 +8,7 @@
 #include <google/protobuf/util/json_util.h>
 #include <google/protobuf/util/type_resolver_util.h>
 
-namespace touchline::nodes {
+namespace touchline {
 
 using nlohmann::json;
 
@@ -104,4 +104,4 @@ bool has_payloads(const google::protobuf::Message& message) {
   return file == WorkflowState::descriptor()->file() || file == EntityReply::descriptor()->file();
 }
 
-} // namespace touchline::nodes
+} // namespace touchline

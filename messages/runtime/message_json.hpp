@@ -8,7 +8,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace touchline::nodes {
+namespace touchline {
 
 /// A message with the field names of its .proto file; fields with the option (secret) are left out.
 nlohmann::json to_json(const google::protobuf::Message& message);
@@ -22,4 +22,4 @@ nlohmann::json body_of(const answer& reply, const message_info& info);
 /// Whether `message_json` shows the fields of the payloads in this message.
 bool has_payloads(const google::protobuf::Message& message);
 
-} // namespace touchline::nodes
+} // namespace touchline

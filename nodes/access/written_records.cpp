@@ -1,4 +1,4 @@
-#include "nodes/front/client/written_records.hpp"
+#include "nodes/access/written_records.hpp"
 
 #include "actors/runtime/local_messages.hpp"
 #include "actors/runtime/partitions/inspection.hpp"
@@ -12,7 +12,7 @@
 #include <optional>
 #include <thread>
 
-namespace touchline::front {
+namespace touchline::nodes {
 
 namespace {
 
@@ -37,8 +37,8 @@ void hasten_writing(caf::scoped_actor& self, const caf::actor& partition) {
 
 /// False if it cannot tell, for example because the partition is restarting or on another node.
 /// Entities that are not in memory have written everything.
-bool wait_for(nodes::league_access& league, const caf::actor& partition,
-              const actors::entity_rows_query& query) {
+bool wait_for_rows(league_access& league, const caf::actor& partition,
+                   const actors::entity_rows_query& query) {
   if (!partition)
     return false;
   const auto& time = actors::system_clock();
@@ -58,16 +58,13 @@ bool wait_for(nodes::league_access& league, const caf::actor& partition,
 
 } // namespace
 
-tl::expected<void, refusal> wait_for_records(nodes::league_access& league,
-                                             const std::string& address) {
-  const auto& routes = league.routes();
-  if (wait_for(league, routes.here(routes.index_of(address)), {address, {}, {}, 1}))
+tl::expected<void, refusal> league_access::wait_for(const std::string& address) {
+  if (wait_for_rows(*this, routes().here(routes().index_of(address)), {address, {}, {}, 1}))
     return {};
-  return wait_for_all_records(league);
+  return wait_for_all();
 }
 
-bool wait_for_position(nodes::league_access& league, const std::string& address,
-                       uint64_t position) {
+bool wait_for_position(league_access& league, const std::string& address, uint64_t position) {
   const auto& time = actors::system_clock();
   const auto deadline = time.steady_ms() + entity_wait_ms;
   const auto& routes = league.routes();
@@ -85,27 +82,25 @@ bool wait_for_position(nodes::league_access& league, const std::string& address,
   }
 }
 
-tl::expected<void, refusal> wait_for_records_of_kind(nodes::league_access& league,
-                                                     const std::string& kind) {
-  const auto& routes = league.routes();
+tl::expected<void, refusal> league_access::wait_for_kind(const std::string& kind) {
   const actors::entity_rows_query all{{}, kind + "/*", {}, std::numeric_limits<size_t>::max()};
-  for (uint32_t i = 0; i < routes.partitions(); ++i)
-    if (!wait_for(league, routes.here(i), all))
-      return wait_for_all_records(league);
+  for (uint32_t i = 0; i < routes().partitions(); ++i)
+    if (!wait_for_rows(*this, routes().here(i), all))
+      return wait_for_all();
   return {};
 }
 
-tl::expected<void, refusal> wait_for_all_records(nodes::league_access& league) {
+tl::expected<void, refusal> league_access::wait_for_all() {
   const auto& time = actors::system_clock();
   const auto deadline = time.steady_ms() + max_wait_for_records_ms;
   for (auto left = max_wait_for_records_ms; left > 0; left = deadline - time.steady_ms()) {
-    if (league.wait_until_readable(left))
+    if (wait_until_readable(left))
       return {};
-    if (league.failure())
+    if (failure())
       break;
     std::this_thread::sleep_for(store_retry_pause);
   }
-  league.system()
+  system()
     .metrics()
     .counter_singleton(
       "touchline", "store-wait-timeouts",
@@ -118,4 +113,4 @@ tl::expected<void, refusal> wait_for_all_records(nodes::league_access& league) {
            "again in a minute. If this continues, ask its operator to check the disk."));
 }
 
-} // namespace touchline::front
+} // namespace touchline::nodes

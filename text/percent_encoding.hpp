@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-namespace touchline::front {
+namespace touchline {
 
 /// Query parameters of a request.
 inline constexpr std::size_t max_query_parameters = 96;
@@ -32,4 +32,4 @@ std::string take_parameter(std::string& query, std::string_view name);
 /// their like, and the number that jQuery adds to get past a cache.
 std::string without_marks(std::string_view query);
 
-} // namespace touchline::front
+} // namespace touchline

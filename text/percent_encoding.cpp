@@ -1,11 +1,11 @@
-#include "nodes/front/http/percent_encoding.hpp"
+#include "text/percent_encoding.hpp"
 
 #include <algorithm>
 #include <array>
 #include <charconv>
 #include <functional>
 
-namespace touchline::front {
+namespace touchline {
 
 namespace {
 
@@ -119,4 +119,4 @@ std::string without_marks(std::string_view query) {
     query, [](std::string_view part) { return is_mark(part.substr(0, part.find('='))); });
 }
 
-} // namespace touchline::front
+} // namespace touchline

@@ -1,10 +1,10 @@
-#include "nodes/configuration/output_format.hpp"
+#include "text/output_format.hpp"
 
 #include <algorithm>
 #include <array>
 #include <utility>
 
-namespace touchline::nodes {
+namespace touchline {
 
 std::optional<output_format> format_named(std::string_view name) {
   constexpr std::array<std::pair<std::string_view, output_format>, 3> all{
@@ -42,4 +42,4 @@ std::string csv_field(const std::string& plain) {
   return out + '"';
 }
 
-} // namespace touchline::nodes
+} // namespace touchline

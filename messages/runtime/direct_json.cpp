@@ -1,8 +1,8 @@
-#include "nodes/records/direct_json.hpp"
+#include "messages/runtime/direct_json.hpp"
 
+#include "messages/runtime/message_json.hpp"
 #include "messages/runtime/query_options.pb.h"
 #include "messages/runtime/redact.hpp"
-#include "nodes/records/message_json.hpp"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
@@ -13,7 +13,7 @@
 #include <unordered_map>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline {
 
 namespace {
 
@@ -255,4 +255,4 @@ std::string plain_json(const google::protobuf::Message& message) {
   return has_payloads(message) ? message_json(message) : write_json(message, true);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace touchline::nodes {
+namespace touchline {
 
 /// How a command prints its result.
 enum class output_format { text, json, csv };
@@ -17,4 +17,4 @@ std::optional<output_format> format_named(std::string_view name);
 /// apostrophe, which makes it text there.
 std::string csv_field(const std::string& text);
 
-} // namespace touchline::nodes
+} // namespace touchline
