@@ -1,6 +1,7 @@
-// A transfer that began before revision 4 has no workflow, so the transfer manager sends its steps
-// and the teams send transfer.confirm. This can go when upgrades from 0.3.0 are no longer
-// supported.
+// Transfers of releases up to 0.3.0. A transfer that began before revision 4 has no workflow, so
+// the transfer manager sends its steps and the teams send transfer.confirm.
+//
+// This can go when upgrades from 0.3.0 are no longer supported, and no such transfer is open.
 #pragma once
 
 #include "actors/league/transfer_manager/transfer_saga.hpp"

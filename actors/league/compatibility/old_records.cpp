@@ -4,6 +4,7 @@
 #include <google/protobuf/message.h>
 
 #include <algorithm>
+#include <memory>
 #include <vector>
 
 namespace touchline::actors {
@@ -79,21 +80,7 @@ void read_old_cause(const SeasonRules& rules, Fixture& match) {
   }
 }
 
-} // namespace
-
-void add_listed_text(Fixture& match) {
-  if (const auto& slot = match.listed_slot(); match.has_listed_slot())
-    match.set_listed(slot.date() + '|' + slot.time() + '|' + slot.round() + '|' + slot.ground());
-}
-
-void read_old_fields(google::protobuf::Message& message) {
-  visit_parts<Fixture>(message, read_listed_text);
-  visit_parts<Adjustment>(message, [](Adjustment& x) {
-    if (x.reason() == old_halving_reason)
-      x.set_cause(SPLIT_HALVING);
-  });
-}
-
+/// The reverse of `read_old_fields`.
 void write_old_fields(google::protobuf::Message& message) {
   visit_parts<Fixture>(message, [](Fixture& x) {
     add_listed_text(x);
@@ -106,6 +93,31 @@ void write_old_fields(google::protobuf::Message& message) {
     if (x.cause() == SPLIT_HALVING)
       x.set_reason(std::string{old_halving_reason});
     x.clear_cause();
+  });
+}
+
+/// Makes a match's reason say what its cause says, in the words that release 0.2.0 looks for.
+void write_old_cause(const SeasonRules& rules, Fixture& match) {
+  if (match.cause() == SEASON_ENDED && rules.ending() != PLAYED_OUT)
+    match.set_reason(old_ending_reason(rules));
+  if (match.cause() == TEAM_WITHDREW
+      && match.reason().find(old_withdrawal_words) == std::string::npos)
+    match.set_reason("A team" + std::string{old_withdrawal_words}
+                     + (match.reason().empty() ? "" : ": " + match.reason()));
+}
+
+} // namespace
+
+void add_listed_text(Fixture& match) {
+  if (const auto& slot = match.listed_slot(); match.has_listed_slot())
+    match.set_listed(slot.date() + '|' + slot.time() + '|' + slot.round() + '|' + slot.ground());
+}
+
+void read_old_fields(google::protobuf::Message& message) {
+  visit_parts<Fixture>(message, read_listed_text);
+  visit_parts<Adjustment>(message, [](Adjustment& x) {
+    if (x.reason() == old_halving_reason)
+      x.set_cause(SPLIT_HALVING);
   });
 }
 
@@ -122,13 +134,22 @@ FixtureManagerState with_typed_causes(FixtureManagerState state) {
   return state;
 }
 
-void write_old_cause(const SeasonRules& rules, Fixture& match) {
-  if (match.cause() == SEASON_ENDED && rules.ending() != PLAYED_OUT)
-    match.set_reason(old_ending_reason(rules));
-  if (match.cause() == TEAM_WITHDREW
-      && match.reason().find(old_withdrawal_words) == std::string::npos)
-    match.set_reason("A team" + std::string{old_withdrawal_words}
-                     + (match.reason().empty() ? "" : ": " + match.reason()));
+void write_old_decision(const SeasonRules& before, decision<FixtureManagerEvent>& made) {
+  const auto* rules = &before;
+  for (auto& x : made.events) {
+    if (x.has_ruled())
+      rules = &x.ruled();
+    if (x.has_changed())
+      for (auto& match : *x.mutable_changed()->mutable_fixtures())
+        write_old_cause(*rules, match);
+    write_old_fields(x);
+  }
+  for (auto& sent : made.messages) {
+    std::shared_ptr<google::protobuf::Message> copy{sent.body->New()};
+    copy->CopyFrom(*sent.body);
+    write_old_fields(*copy);
+    sent.body = std::move(copy);
+  }
 }
 
 } // namespace touchline::actors

@@ -42,6 +42,16 @@ std::optional<refusal> check_division_rules(const FixtureManagerState& state,
 DivisionOutcome division_outcome(const FixtureManagerState& state, const std::string& league,
                                  const std::string& season);
 
+/// Refuses season.next unless the season is complete and has no successor yet.
+std::optional<refusal> check_season_can_follow(const FixtureManagerState& now,
+                                               const std::string& league,
+                                               const std::string& season);
+
+/// Records which season follows, and closes this one. The rollover has moved the teams, so nobody
+/// is relegated again when the sponsors pay.
+void record_next_season(const FixtureManagerState& now, const std::string& next,
+                        decision<FixtureManagerEvent>& result);
+
 /// The results have to be counted again afterwards.
 void apply_division(const DivisionEvent& event, FixtureManagerState& state);
 

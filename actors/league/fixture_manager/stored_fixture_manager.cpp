@@ -4,7 +4,6 @@
 #include "actors/league/fixture_manager/promotion_places.hpp"
 
 #include <algorithm>
-#include <memory>
 
 namespace touchline::actors {
 
@@ -31,27 +30,11 @@ void stored_fixture_manager::prepare_for_storage(const state& now, bool is_conve
     ask_for_review(now, made);
   else
     std::ranges::for_each(made.events, &event::clear_follows_departures);
-  if (head.allows(3)) {
-    // On the first event, because the handler saw the whole decision against a converted state.
-    if (!is_converted && std::ranges::any_of(made.events, can_carry_cause))
-      made.events.front().set_typed_causes(true);
-    return;
-  }
-  const auto* rules = &now.rules();
-  for (auto& x : made.events) {
-    if (x.has_ruled())
-      rules = &x.ruled();
-    if (x.has_changed())
-      for (auto& match : *x.mutable_changed()->mutable_fixtures())
-        write_old_cause(*rules, match);
-    write_old_fields(x);
-  }
-  for (auto& sent : made.messages) {
-    std::shared_ptr<google::protobuf::Message> copy{sent.body->New()};
-    copy->CopyFrom(*sent.body);
-    write_old_fields(*copy);
-    sent.body = std::move(copy);
-  }
+  if (!head.allows(3))
+    return write_old_decision(now.rules(), made);
+  // On the first event, because the handler saw the whole decision against a converted state.
+  if (!is_converted && std::ranges::any_of(made.events, can_carry_cause))
+    made.events.front().set_typed_causes(true);
 }
 
 } // namespace touchline::actors

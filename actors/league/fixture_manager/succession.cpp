@@ -1,13 +1,12 @@
 // A season's part in a rollover: it reports its outcome, and learns what follows it. The league
 // plans and carries out the rollover (actors/league/pyramid/).
 #include "actors/league/calendar.hpp"
+#include "actors/league/compatibility/rollover_chain.hpp"
 #include "actors/league/fixture_manager/division.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/fixture_manager/promotion_places.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
-#include "actors/league/pyramid/rollover_input.hpp"
-#include "actors/league/pyramid/rollover_messages.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/season_rules.hpp"
 #include "actors/league/task_replies.hpp"
@@ -114,21 +113,6 @@ event hold_changed(bool held) {
   return fact;
 }
 
-/// The rollover has moved the teams, so nobody is relegated again when the sponsors pay.
-void record_next_season(const state& now, const std::string& next, decision<event>& result) {
-  if (!now.closed()) {
-    event down;
-    *down.mutable_relegated()->mutable_teams() = outcome_of(now).relegated();
-    down.mutable_relegated()->set_as_of(now.corrections());
-    result.record(std::move(down));
-    event closed;
-    closed.set_closed(true);
-    result.record(std::move(closed));
-  }
-  if (now.next_season() != next)
-    result.record(succeeded_by(next));
-}
-
 /// Whether a rollover has used the final table for other divisions' seasons.
 bool has_fed_other_divisions(const state& now) {
   const auto& moves = now.division().succession().teams();
@@ -139,9 +123,27 @@ bool has_fed_other_divisions(const state& now) {
 
 // -- season.next ----------------------------------------------------------------------------------
 
-/// Why no season can follow this one, if so.
-std::optional<refusal> check_over(const state& now, const std::string& league,
-                                  const std::string& season) {
+std::optional<phrase> check_lower(const SeasonNext& message) {
+  std::set<std::string> named{message.league()};
+  for (auto& x : message.lower()) {
+    if (auto wrong = check_key(field_names::division_key, x))
+      return wrong;
+    if (pyramid_of(x) != pyramid_of(message.league()))
+      return phrase("season.next-other-league",
+                    "{lower, division} and {division, division} belong to different leagues, so "
+                    "teams cannot be promoted or relegated between them.",
+                    {{"lower", x}, {"division", message.league()}});
+    if (!named.insert(x).second)
+      return phrase("season.next-division-twice",
+                    "The division {division, division} is listed twice.", {{"division", x}});
+  }
+  return std::nullopt;
+}
+
+} // namespace
+
+std::optional<refusal> check_season_can_follow(const state& now, const std::string& league,
+                                               const std::string& season) {
   if (!season_exists(now))
     return refusal{NOT_FOUND, no_such_season(league, season)};
   if (auto wrong = check_is_division(now))
@@ -169,87 +171,19 @@ std::optional<refusal> check_over(const state& now, const std::string& league,
   return std::nullopt;
 }
 
-std::optional<phrase> check_lower(const SeasonNext& message) {
-  std::set<std::string> named{message.league()};
-  for (auto& x : message.lower()) {
-    if (auto wrong = check_key(field_names::division_key, x))
-      return wrong;
-    if (pyramid_of(x) != pyramid_of(message.league()))
-      return phrase("season.next-other-league",
-                    "{lower, division} and {division, division} belong to different leagues, so "
-                    "teams cannot be promoted or relegated between them.",
-                    {{"lower", x}, {"division", message.league()}});
-    if (!named.insert(x).second)
-      return phrase("season.next-division-twice",
-                    "The division {division, division} is listed twice.", {{"division", x}});
+void record_next_season(const state& now, const std::string& next, decision<event>& result) {
+  if (!now.closed()) {
+    event down;
+    *down.mutable_relegated()->mutable_teams() = outcome_of(now).relegated();
+    down.mutable_relegated()->set_as_of(now.corrections());
+    result.record(std::move(down));
+    event closed;
+    closed.set_closed(true);
+    result.record(std::move(closed));
   }
-  return std::nullopt;
+  if (now.next_season() != next)
+    result.record(succeeded_by(next));
 }
-
-// While an upgrade is unfinished the league cannot carry out season.next, because a node of 0.2 may
-// lead it. The seasons then pass their outcomes down with season.follow, and the last one carries
-// out the same plan.
-
-SeasonFollowed answer_to(const SeasonFollow& message) {
-  SeasonFollowed result;
-  result.set_league(message.request().league());
-  result.set_season(message.request().season());
-  result.set_command(message.command());
-  return result;
-}
-
-decided<event> answer_refusal(const SeasonFollow& message, const refusal& why) {
-  auto reply = answer_to(message);
-  reply.set_code(static_cast<uint32_t>(why.code));
-  reply.set_text(why.text);
-  reply.set_phrase(why.text.json());
-  return decision<event>{}.send(std::move(reply));
-}
-
-/// Sends the messages that start the next seasons, and returns the answer to season.next.
-tl::expected<SeasonFollowed, refusal> roll_over_in_chain(const SeasonFollow& chain,
-                                                         const header& head,
-                                                         decision<event>& result) {
-  const auto& request = chain.request();
-  League league;
-  league.set_pyramid(std::string{pyramid_of(request.league())});
-  LeagueFacts facts;
-  for (const auto& summary : chain.above()) {
-    auto& outcome = *facts.add_outcomes();
-    *outcome.mutable_summary() = summary;
-    outcome.set_season(request.season());
-    outcome.set_complete(true);
-  }
-  const auto input = input_for_next(league, facts, request);
-  const auto plan = input.and_then(plan_rollover);
-  if (!plan)
-    return tl::unexpected{plan.error()};
-  if (auto blocked = check_plan(*plan))
-    return tl::unexpected{*blocked};
-  auto lists = fixture_lists(*input, *plan, confirmation_of(request), head);
-  if (!lists)
-    return tl::unexpected{lists.error()};
-  for (const auto& move : registration_moves(*input, *plan))
-    send_move(move, request.season(), {}, result);
-  for (auto& list : *lists)
-    result.send(std::move(list));
-  auto answer = answer_to(chain);
-  *answer.mutable_changes() = rollover_summary(*plan);
-  answer.set_next_season(plan->next_season());
-  return answer;
-}
-
-/// Adds a season's outcome to the chain. Returns false when no lower division is left to ask.
-bool extend_chain(const state& now, SeasonFollow& chain) {
-  *chain.add_above() = division_outcome(now, now.league(), now.season()).summary();
-  const auto next = chain.above_size() - 1;
-  if (next >= chain.request().lower_size())
-    return false;
-  chain.set_league(chain.request().lower(next));
-  return true;
-}
-
-} // namespace
 
 DivisionOutcome division_outcome(const state& now, const std::string& league,
                                  const std::string& season) {
@@ -311,44 +245,17 @@ decided<event> fixture_manager::decide(const state& now, const SeasonRelease& me
 
 decided<event> fixture_manager::decide(const state& now, const SeasonNext& message,
                                        const header& head) {
-  if (auto wrong = check_over(now, message.league(), message.season()))
+  if (auto wrong = check_season_can_follow(now, message.league(), message.season()))
     return tl::unexpected{*wrong};
   if (auto wrong = check_lower(message))
     return refuse(INVALID_ARGUMENT, *wrong);
-  decision<event> result;
-  if (head.allows(3)) {
-    RolloverStart start;
-    start.set_league(now.league());
-    *start.mutable_request() = message;
-    start.set_command(head.id);
-    return std::move(result.send(std::move(start)).defer());
-  }
-  SeasonFollow chain;
-  chain.set_season(now.season());
-  chain.set_command(head.id);
-  *chain.mutable_request() = message;
-  if (extend_chain(now, chain))
-    return std::move(result.send(std::move(chain)).defer());
-  const auto answer = roll_over_in_chain(chain, head, result);
-  if (!answer)
-    return tl::unexpected{answer.error()};
-  record_next_season(now, answer->next_season(), result);
-  return std::move(result.answer_with(answer->changes()));
-}
-
-decided<event> fixture_manager::decide(const state& now, const SeasonFollow& message,
-                                       const header& head) {
-  if (auto wrong = check_over(now, message.league(), message.season()))
-    return answer_refusal(message, *wrong);
-  decision<event> result;
-  auto chain = message;
-  if (extend_chain(now, chain))
-    return std::move(result.send(std::move(chain)));
-  auto answer = roll_over_in_chain(chain, head, result);
-  if (!answer)
-    return answer_refusal(message, answer.error());
-  record_next_season(now, answer->next_season(), result);
-  return std::move(result.send(std::move(*answer)));
+  if (!head.allows(3))
+    return start_rollover_chain(now, message, head);
+  RolloverStart start;
+  start.set_league(now.league());
+  *start.mutable_request() = message;
+  start.set_command(head.id);
+  return std::move(decision<event>{}.send(std::move(start)).defer());
 }
 
 decided<event> fixture_manager::decide(const state& now, const SeasonFollowed& message,

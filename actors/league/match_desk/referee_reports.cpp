@@ -1,5 +1,6 @@
 #include "actors/league/match_desk/referee_reports.hpp"
 
+#include "actors/league/compatibility/old_states.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/privacy/shown_people.hpp"
 
@@ -181,13 +182,8 @@ google::protobuf::RepeatedPtrField<Card> overruled_cards(
 }
 
 std::optional<RefereeScore> referee_score(const DeskMatch& match, const std::string& account) {
-  auto reported = match.referee_scorers();
-  // Before revision 4, only a pending report was stored, and without its account.
-  if (!match.has_referee_scorers() && match.has_referee()) {
-    reported.set_account(match.appointment().account());
-    *reported.mutable_score() = match.referee().report().score();
-    *reported.mutable_goals() = match.referee().report().goals();
-  }
+  const auto reported
+    = match.has_referee_scorers() ? match.referee_scorers() : old_referee_scorers(match);
   if (account.empty() || reported.account() != account)
     return std::nullopt;
   RefereeScore result;

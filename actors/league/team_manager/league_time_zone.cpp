@@ -1,25 +1,13 @@
 #include "actors/league/team_manager/league_time_zone.hpp"
 
+#include "actors/league/compatibility/old_states.hpp"
 #include "actors/league/season_rules.hpp"
 #include "actors/league/team_manager/entered_cups.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/competitions/divisions.hpp"
 #include "messages/league/pyramid.hpp"
 
-#include <algorithm>
-
 namespace touchline::actors {
-
-namespace {
-
-/// Earlier releases stored the league's time zone only in its divisions' terms.
-const DivisionConfigure& division_with_time_zone(const TeamManagerState& state) {
-  const auto at = std::ranges::find_if(
-    state.divisions(), [](const DivisionConfigure& x) { return !x.terms().time_zone().empty(); });
-  return at == state.divisions().end() ? DivisionConfigure::default_instance() : *at;
-}
-
-} // namespace
 
 std::string league_time_zone(const TeamManagerState& state) {
   return state.time_zone().empty() ? division_with_time_zone(state).terms().time_zone()

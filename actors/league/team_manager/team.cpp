@@ -1,5 +1,6 @@
 #include "actors/league/team_manager/team.hpp"
 
+#include "actors/league/compatibility/old_states.hpp"
 #include "actors/league/revisions.hpp"
 #include "actors/league/team_manager/ledger.hpp"
 #include "actors/league/team_manager/ledger_reports.hpp"
@@ -42,15 +43,7 @@ void clear_result(Fixture& match) {
 bool is_from_own_list(const TeamState& now, const InfoFixtureChanged& message) {
   if (!now.fixtures_league().empty())
     return message.league() == now.fixtures_league();
-  // The division of a list from before revision 4 is not known, so a doubtful match must be in it.
-  const auto& match = message.fixture();
-  const auto is_doubtful = message.league() != now.details().league()
-                           || (match.cause() == TEAM_MOVED && match.state() == VOID);
-  return !is_doubtful || match.number() == 0
-         || std::ranges::any_of(now.details().fixtures(), [&match](const Fixture& x) {
-              return x.number() == match.number()
-                     && std::minmax(x.home(), x.away()) == std::minmax(match.home(), match.away());
-            });
+  return is_from_old_list(now, message);
 }
 
 // -- applying -------------------------------------------------------------------------------------

@@ -1,5 +1,6 @@
 #include "nodes/cluster/compatibility/mistaken_aside.hpp"
 
+#include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
 #include "storage/data_directory.hpp"
 #include "storage/journal/redo_journal.hpp"
@@ -43,13 +44,6 @@ bool holds_only_old_empty_store(const std::filesystem::path& directory) {
 }
 
 } // namespace
-
-bool has_never_joined(const storage::store& store) {
-  const auto groups = store.groups();
-  const auto addresses = store.addresses({}, {}, 1);
-  const auto map = store.meta(map_row);
-  return groups && groups->empty() && addresses && addresses->empty() && map && !*map;
-}
 
 storage::result<void> undo_mistaken_aside(const std::filesystem::path& directory) {
   const auto folder = storage::aside(directory);

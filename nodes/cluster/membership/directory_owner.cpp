@@ -162,6 +162,13 @@ void put_directory_revisions(storage::write_batch& batch, revision_pair needed) 
                    : std::to_string(needed.application));
 }
 
+bool has_never_joined(const storage::store& store) {
+  const auto groups = store.groups();
+  const auto addresses = store.addresses({}, {}, 1);
+  const auto map = store.meta(map_row);
+  return groups && groups->empty() && addresses && addresses->empty() && map && !*map;
+}
+
 ClusterMap stored_map(const storage::store& store) {
   ClusterMap seen;
   ClusterMap own;

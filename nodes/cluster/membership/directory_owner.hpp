@@ -41,6 +41,9 @@ storage::result<revision_pair> directory_revisions(const storage::store& store);
 /// format 9, so `needed` must have runtime revision 4.
 void put_directory_revisions(storage::write_batch& batch, revision_pair needed);
 
+/// Whether a store has neither data nor a cluster.
+bool has_never_joined(const storage::store& store);
+
 /// The newest cluster map that a directory has; empty for none.
 ClusterMap stored_map(const storage::store& store);
 

@@ -2,6 +2,7 @@
 
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/revision.hpp"
+#include "nodes/cluster/compatibility/account_updates.hpp"
 
 #include <google/protobuf/io/coded_stream.h>
 #include <google/protobuf/io/zero_copy_stream_impl_lite.h>
@@ -20,11 +21,8 @@ constexpr uint32_t length_delimited = 2;
 
 /// What a program of the first release means by what it leaves out.
 void complete(google::protobuf::Message& body) {
-  if (carries_origin(first_revision))
-    return;
-  auto* update = dynamic_cast<AccountUpdate*>(&body);
-  if (update && !update->has_suspended())
-    update->set_suspended(false);
+  if (!carries_origin(first_revision))
+    complete_old_account_update(body);
 }
 
 void add_number(int field, uint64_t value, std::string& body) {
@@ -115,8 +113,7 @@ std::string unfit_for_revision(revision_pair known, const google::protobuf::Mess
   if (auto unknown = is_command ? unknown_at(known, body) : unknown_effect_at(known, body);
       !unknown.empty())
     return "does not support " + unknown;
-  const auto* update = known.runtime == 1 ? dynamic_cast<const AccountUpdate*>(&body) : nullptr;
-  return update && !update->has_suspended()
+  return known.runtime == 1 && would_lift_suspension(body)
            ? "would lift the account's suspension unless the message sets `suspended`"
            : "";
 }

@@ -1,5 +1,6 @@
 #include "server/shared/reads/privacy_facts.hpp"
 
+#include "actors/league/compatibility/old_states.hpp"
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
 #include "actors/league/local_date.hpp"
 #include "actors/league/people/people.hpp"
@@ -26,18 +27,6 @@ namespace touchline::server {
 namespace {
 
 constexpr const char* season_prefix = "fixture-manager/";
-
-void add_copies(const std::vector<actors::FixtureManagerEvent>& events, copied_reasons& out) {
-  for (const auto& answered : events) {
-    const auto& request = answered.requested();
-    if (request.state() != GRANTED || request.reason().empty())
-      continue;
-    for (const auto& event : events)
-      for (const auto& match : event.changed().fixtures())
-        if (match.reason() == request.reason())
-          out.emplace(match.number(), match.reason());
-  }
-}
 
 void add_to_career(const Player& player, const std::string& team, player_careers& out) {
   if (player.player().empty() || team.empty() || out.size() > max_careers)
@@ -141,7 +130,7 @@ bool session_history::is_revoked(int64_t issued_ms) const {
 }
 
 void add_copied_reasons(const Record& record, copied_reasons& out) {
-  add_copies(nodes::events_in<actors::FixtureManagerEvent>(record), out);
+  actors::find_copied_reasons(nodes::events_in<actors::FixtureManagerEvent>(record), out);
 }
 
 std::string league_address(const std::string& league) {
@@ -191,7 +180,7 @@ std::shared_ptr<const privacy_facts::season_facts> privacy_facts::season_at(
   const std::string& address) {
   return summarise<season_facts>(address, [](const Record& record, season_facts& out) {
     const auto events = nodes::events_in<actors::FixtureManagerEvent>(record);
-    add_copies(events, out.copied);
+    actors::find_copied_reasons(events, out.copied);
     for (const auto& event : events) {
       if (event.has_generated())
         out.status = season_status::live;
