@@ -28,6 +28,9 @@ struct overdue_flow {
   std::string dead_letter;
 };
 
+/// Logs the first `max_overdue_lines` flows, and the number of the others.
+void log_overdue_flows(const std::vector<overdue_flow>& late);
+
 /// The dead letters of a partition whose flows are not overdue yet.
 class letter_deadlines {
 public:

@@ -1,142 +1,128 @@
-// How a partition answers what an operator asks and tells it.
-#include "actors/runtime/local_messages.hpp"
+// How a partition handles an operator's questions and requests.
 #include "actors/runtime/partitions/partition_actor.hpp"
-#include "messages/runtime/address_pattern.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
 
 #include <spdlog/spdlog.h>
 
-#include <algorithm>
-#include <array>
-
 namespace touchline::actors {
 
-namespace {
-
-/// Entities that one `load_query` makes measure their states. The most recently active come first,
-/// and later queries reach the others.
-constexpr size_t max_measured_at_once = 4'096;
-
-} // namespace
-
-entity_row partition_actor::row_of(const slot& x) const {
-  constexpr std::array states{"running", "passivating", "waiting-for-commits", "backing-off",
-                              "rebuilding"};
-  return {
-    x.address,
-    states[static_cast<size_t>(x.is_rebuilding && x.actor ? slot_state::rebuilding : x.state)],
-    static_cast<uint32_t>(x.waiting.size()),
-    x.handled,
-    x.restarts,
-    x.position,
-    now_ms() - x.last_active_ms};
-}
-
-/// Before it is open the store may lack what an earlier life committed: it knows nobody yet.
+/// Until the partition is open, the store may lack what an earlier incarnation committed.
 caf::result<entity_rows> partition_actor::rows(const entity_rows_query& query) const {
   if (!open_)
     return caf::make_error(caf::sec::runtime_error, "the partition is not open yet");
-  entity_rows out;
-  if (!query.address.empty()) {
-    if (auto at = slots_by_address_.find(query.address); at != slots_by_address_.end())
-      out.rows.push_back(row_of(slots_.at(at->second)));
-    return out;
-  }
-  std::vector<const slot*> found;
-  for (auto& [id, x] : slots_)
-    if (x.address > query.after && fits_pattern(query.pattern, x.address))
-      found.push_back(&x);
-  auto count = std::min(found.size(), query.limit);
-  std::ranges::partial_sort(found, found.begin() + static_cast<std::ptrdiff_t>(count), {},
-                            [](const slot* x) -> const std::string& { return x->address; });
-  for (size_t i = 0; i < count; ++i)
-    out.rows.push_back(row_of(*found[i]));
-  return out;
+  return entities_.rows(query);
 }
 
 caf::result<load_rows> partition_actor::loads(const load_query& query) {
   if (!open_)
     return caf::make_error(caf::sec::runtime_error, "the partition is not open yet");
-  load_rows out;
-  size_t measured = 0;
-  const auto clock_offset_ms = environment_.entities->time->now_ms() - now_ms();
-  for (auto id = ages_.rbegin(); id != ages_.rend(); ++id) {
-    auto& x = slots_.at(*id);
-    if (!fits_pattern(query.pattern, x.address))
-      continue;
-    const auto rates = x.load.rates(interval_);
-    out.rows.push_back({x.address, rates.messages_per_second, rates.handler_ms_per_second,
-                        static_cast<uint32_t>(x.waiting.size()), x.restarts, x.state_bytes,
-                        (x.last_active_ms + clock_offset_ms) / 1'000});
-    // Once in an interval, however many people watch.
-    if (x.has_stale_size && x.measured_in != interval_.number() && x.state == slot_state::running
-        && measured++ < max_measured_at_once) {
-      x.has_stale_size = false;
-      x.measured_in = interval_.number();
-      send(x.actor, measure_request{});
-    }
-  }
+  std::vector<caf::actor> to_measure;
+  auto out = entities_.loads(query, to_measure);
+  for (const auto& entity : to_measure)
+    send(entity, measure_request{});
   return out;
 }
 
 void partition_actor::take_measurement(const entity_measured& measured) {
-  auto* x = find_slot(measured.slot);
-  if (!x || x->incarnation != measured.incarnation)
+  auto* x = entities_.find(measured.slot, measured.incarnation);
+  if (!x)
     return;
   x->state_bytes = measured.state_bytes;
   if (std::exchange(x->is_restarting, false))
     environment_.failures->note_restart(x->address, measured.loaded_from);
 }
 
-census partition_actor::take_census() const {
-  census out;
-  for (auto& [id, x] : slots_)
-    ++out.active[x.kind->name];
-  out.up_ms = now_ms() - started_ms_;
-  return out;
-}
-
-partition_actor::slot* partition_actor::find_slot(const std::string& address) {
-  auto at = slots_by_address_.find(address);
-  return at == slots_by_address_.end() ? nullptr : find_slot(at->second);
-}
-
 answer partition_actor::restart_entity_now(const restart_request& request) {
   const auto& address = request.address;
-  auto* x = find_slot(address);
+  auto* x = entities_.find(address);
   // An actor that has just moved is not in memory until its next message.
-  if (!x && request.is_fault && open_ && !redaction_ && !load_) {
-    const auto* kind = environment_.entities->kinds->find(kind_of(address));
-    if (!kind || environment_.entities->store->last_position(address).value_or(0) == 0)
-      return {{}, NOT_FOUND, "There is no actor " + address + ". Run `top` to find one.",
-              {}, 0,         false};
+  if (!x && request.is_fault && open_ && !redaction_.is_running() && !loads_.is_writing()) {
+    const auto* kind = scope_.kinds.find(kind_of(address));
+    if (!kind || scope_.store.last_position(address).value_or(0) == 0)
+      return plain_answer({},
+                          {NOT_FOUND, "There is no actor " + address + ". Run `top` to find one."});
     x = &activate(address, *kind);
   }
   if (!x || !x->actor)
-    return {{}, NOT_FOUND, address + " is not running. It will be activated by its next message.",
-            {}, 0,         false};
+    return plain_answer(
+      {}, {NOT_FOUND, address + " is not running. It will be activated by its next message."});
   // What it has sent before its end comes first.
   x->ended_by = request.is_fault ? forced_end::fault : forced_end::restart;
   send_exit(x->actor, caf::exit_reason::kill);
-  return {{}, OK, {}, {}, x->position, false};
+  return plain_answer({}, {OK, {}}, x->position);
 }
 
 answer partition_actor::passivate_now(const std::string& address) {
-  auto* x = find_slot(address);
+  auto* x = entities_.find(address);
   if (!x)
-    return {{}, NOT_FOUND, address + " is not in memory.", {}, 0, false};
+    return plain_answer({}, {NOT_FOUND, address + " is not in memory."});
   if (!passivate(*x))
-    return {{}, UNAVAILABLE, address + " is busy. Try again.", {}, 0, false};
-  return {{}, OK, {}, {}, x->position, false};
+    return plain_answer({}, {UNAVAILABLE, address + " is busy. Try again."});
+  return plain_answer({}, {OK, {}}, x->position);
 }
 
 uint64_t partition_actor::snapshot_entities() {
   uint64_t asked = 0;
-  for (auto& [id, x] : slots_)
+  for (auto& [id, x] : entities_.slots())
     if (x.state == slot_state::running && x.actor) {
       send(x.actor, snapshot_request{});
       ++asked;
     }
   return asked;
+}
+
+void partition_actor::inject_fault(const std::string& address) {
+  if (address.empty())
+    fail_upward(UNAVAILABLE, "Partition " + std::to_string(scope_.index)
+                               + " failed because a fault was injected.");
+  else if (const auto* x = entities_.find(address))
+    send_exit(x->actor, caf::exit_reason::kill);
+}
+
+caf::response_promise partition_actor::drop_dead_letter(const std::string& id) {
+  auto promise = make_response_promise();
+  // The rewritten letter would come back after it was dropped.
+  if (redaction_.is_running() && id.starts_with(redaction_.address())) {
+    promise.deliver(
+      plain_answer(id, {UNAVAILABLE, "The dead letter is being rewritten. Retry shortly."}));
+    return promise;
+  }
+  const auto found = scope_.store.read_dead_letter(id);
+  if (!found || !*found) {
+    const auto why = found ? refusal{NOT_FOUND, "There is no dead letter " + id + "."}
+                           : to_refusal(found.error());
+    promise.deliver(plain_answer(id, why));
+    return promise;
+  }
+  storage::write_batch batch;
+  batch.erase_dead_letter(id);
+  pending_outcome entry;
+  entry.from_outside = true;
+  entry.reply.id = id;
+  entry.settled_letter = id;
+  entry.from.promise = promise;
+  commands_.accept();
+  spdlog::info("dead letter {} was dropped", id);
+  outcomes_.add(std::move(entry), std::move(batch));
+  return promise;
+}
+
+activity partition_actor::current_activity(activity_query query) {
+  awaited_flows::progress last{entities_.handled(), commits_.last()};
+  auto quiet = open_ && entities_.waiting() == 0 && outcomes_.empty() && !commits_.has_backlog()
+               && outbox_.size() == 0;
+  if (query.begun_until_ms != 0) {
+    last = awaited_.last_of(query.begun_until_ms, last);
+    // A message that waits here for its entity is still in the outbox of its sender.
+    quiet = open_ && !outcomes_.has_outcome_until(last.ticket)
+            && !outbox_.has_flow_until(query.begun_until_ms);
+  }
+  if (!query.waits_for_store)
+    return {quiet, last.handled, entities_.size()};
+  // The caller wants to read the results, so they have to reach the store.
+  if (quiet)
+    commits_.hurry_records_until(last.ticket);
+  return {quiet && !commits_.has_record_until(last.ticket), last.handled, entities_.size()};
 }
 
 } // namespace touchline::actors

@@ -1,6 +1,5 @@
-// The part of a partition that writes the records of a tenant that is being loaded, and that keeps
-// messages from its entities meanwhile; see tenant_loader.hpp.
-#include "actors/runtime/partitions/partition_actor.hpp"
+#include "actors/runtime/partitions/tenant_loads.hpp"
+
 #include "actors/runtime/partitions/storage_refusal.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
@@ -70,39 +69,53 @@ storage::result<uint64_t> end_of_stream(const storage::store& from, const std::s
 
 } // namespace
 
-bool partition_actor::is_taken_for_load(const header& head, waiting_message& message) {
+storage::result<void> tenant_loads::recover() {
+  loader_address_ = loader_address(scope_.index, scope_.routes.partitions());
+  return read_tenant_locks(scope_.store, loader_address_).map([this](TenantLocks stored) {
+    locks_ = std::move(stored);
+  });
+}
+
+void tenant_loads::note_record(const pending_outcome& entry) {
+  if (entry.number == number_of<TenantLock> && is_loader(entry.address) && entry.reply.ok())
+    locks_.ParseFromString(entry.reply.body);
+}
+
+const TenantLocks::Lock* tenant_loads::lock_of(const std::string& address) const {
+  return find_lock(locks_, policy().tenant_of(address));
+}
+
+load_verdict tenant_loads::screen(const header& head, waiting_message& message) {
   const auto number = number_of_message(message.content);
-  std::optional<refusal> refused;
-  if (number == number_of<TenantLock> && !environment_.routes->uses_archive()) {
-    refused = needs_finished_upgrade("loading");
-  } else if (number == number_of<TenantLoad> && head.to == loader_address_) {
+  load_verdict out;
+  if (number == number_of<TenantLock> && !scope_.routes.uses_archive()) {
+    out.refused = needs_finished_upgrade("loading");
+  } else if (number == number_of<TenantLoad> && is_loader(head.to)) {
     const auto& load = dynamic_cast<const TenantLoad&>(*body_of_message(message.content));
-    refused = begin_load(head.id, load, message.from);
-    if (!refused)
-      return true;
+    out.refused = begin(head.id, load, message.from, out.to_unload);
+    out.is_taken = true;
   } else if (!locks_.locks().empty()) {
-    const auto* lock = find_lock(locks_, policy().tenant_of(head.to));
+    const auto* lock = lock_of(head.to);
     // A batch in flight belongs to the load that held the lock before.
     const auto lets_deletion_in = lock && lock->stage() == LOAD_CLEARING && !load_;
     const auto is_of_deletion
       = !message.from_outside || number == number_of<EntityDelete> || message.dropped_call;
     if (lock && !(lets_deletion_in && is_of_deletion))
-      refused = tenant_locked(lock->tenant());
+      out.refused = tenant_locked(lock->tenant());
   }
-  // A message from an entity is not acknowledged, so its sender delivers it again.
-  if (refused && message.from_outside)
-    answer_one(message.from, {head.id, refused->code, refused->text, {}, 0, false});
-  return refused.has_value();
+  out.is_taken = out.is_taken || out.refused;
+  return out;
 }
 
-std::optional<refusal> partition_actor::begin_load(const std::string& id, const TenantLoad& message,
-                                                   caller& from) {
+std::optional<refusal> tenant_loads::begin(const std::string& id, const TenantLoad& message,
+                                           outside_caller& from,
+                                           std::vector<std::string>& to_unload) {
   if (load_)
     return refusal{UNAVAILABLE, "Another batch of records is being written. Retry shortly."};
   auto batch = storage::write_batch::decode(message.batch());
   if (!batch)
     return refusal{INVALID_ARGUMENT, "The batch of records cannot be decoded."};
-  const auto is_new = check_load(*batch, message.job());
+  const auto is_new = check(*batch, message.job(), to_unload);
   if (!is_new)
     return is_new.error();
   pending_load load{.id = id, .from = std::move(from)};
@@ -118,73 +131,47 @@ std::optional<refusal> partition_actor::begin_load(const std::string& id, const 
         load.entities.push_back(loaded_address(*batch, operation));
     }
   }
-  load.ticket = last_ticket_ + (*is_new ? 2 : 1);
+  load.ticket = commits_.last() + (*is_new ? 2 : 1);
   load_ = std::move(load);
   if (*is_new)
-    submit(std::move(*batch));
-  // A barrier, so that the replica applies the batch without its usual delay.
-  submit({});
+    commits_.submit(std::move(*batch));
+  commits_.submit_barrier();
   return std::nullopt;
 }
 
 /// False for a batch that is in the store already, because its answer was lost.
-tl::expected<bool, refusal> partition_actor::check_load(const storage::write_batch& batch,
-                                                        const std::string& job) {
+tl::expected<bool, refusal> tenant_loads::check(const storage::write_batch& batch,
+                                                const std::string& job,
+                                                std::vector<std::string>& to_unload) const {
   const auto first = first_loaded_positions(batch);
   if (!first)
     return tl::unexpected{first.error()};
   auto is_new = true;
-  auto has_active_entity = false;
   for (const auto& [address, position] : *first) {
-    const auto* lock = find_lock(locks_, policy().tenant_of(address));
+    const auto* lock = lock_of(address);
     if (!lock || lock->job() != job || lock->stage() != LOAD_WRITING)
       return tl::unexpected{load_superseded()};
-    if (position == 0 || environment_.routes->index_of(address) != index_)
+    if (position == 0 || !scope_.owns(address))
       return refuse(INVALID_ARGUMENT, "The batch cannot write " + address + " in this partition.");
-    if (const auto at = slots_by_address_.find(address); at != slots_by_address_.end()) {
-      passivate(slots_.at(at->second));
-      has_active_entity = true;
+    if (entities_.contains(address)) {
+      to_unload.push_back(address);
       continue;
     }
-    const auto end = end_of_stream(*environment_.entities->store, address);
+    const auto end = end_of_stream(scope_.store, address);
     if (!end)
       return tl::unexpected{to_refusal(end.error())};
     if (position > *end + 1)
       return refuse(CONFLICT, "The batch does not continue the records of " + address + '.');
     is_new = is_new && position == *end + 1;
   }
-  if (has_active_entity)
+  if (!to_unload.empty())
     return refuse(UNAVAILABLE, "An entity of the batch is still in memory. Retry shortly.");
   return is_new;
 }
 
-void partition_actor::finish_load() {
-  if (failed_ || !load_ || load_->ticket > applied_ticket_)
-    return;
-  for (const auto& mark : load_->marks)
-    if (const auto recovered = recover_messages_of(mark); !recovered)
-      return fail_upward(to_refusal(recovered.error()).code, recovered.error().text);
-  auto load = std::move(*load_);
-  load_.reset();
-  for (const auto& x : load.deadlines)
-    take_stored_deadline(x);
-  for (const auto& address : load.entities)
-    refresh_effects(address);
-  archiver_.note_record();
-  answer reply{load.id, OK, {}, {}, 0, false};
-  count(number_of<TenantLoad>, reply);
-  answer_one(load.from, std::move(reply));
-}
-
-void partition_actor::note_locks(const in_flight& entry) {
-  if (entry.number == number_of<TenantLock> && entry.address == loader_address_ && entry.reply.ok())
-    locks_.ParseFromString(entry.reply.body);
-}
-
-tl::expected<void, storage::storage_error> partition_actor::recover_locks() {
-  loader_address_ = loader_address(index_, environment_.routes->partitions());
-  return read_tenant_locks(*environment_.entities->store, loader_address_)
-    .map([this](TenantLocks stored) { locks_ = std::move(stored); });
+void tenant_loads::refuse_all(const refusal& why) {
+  if (load_)
+    load_->from.refuse(load_->id, why);
 }
 
 } // namespace touchline::actors
