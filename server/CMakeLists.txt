@@ -39,7 +39,7 @@ touchline_batch(warm shared/formats shared/structure shared/reads shared/email s
 touchline_batch(warm seasons seasons/schedules)
 touchline_batch(warm history/tenant_entries)
 touchline_batch(warm history history/audit)
-touchline_batch(warm imports imports/reports)
+touchline_batch(warm imports imports/compatibility imports/reports)
 touchline_batch(warm imports/divisions imports/cups)
 touchline_batch(warm site site/pages)
 touchline_batch(warm history/queries imports/requests exports)

@@ -9,13 +9,6 @@
 
 namespace touchline::server {
 
-/// Sends a competition to the key that an earlier release gave its name, if it exists there. Its
-/// cups follow it.
-tl::expected<void, refusal> keep_former_keys(nodes::league_access& access,
-                                             std::span<imported_season> seasons,
-                                             const import_permission& check_permission,
-                                             league::interpretation& how);
-
 /// Warns or asks if a planned season would create a division, but seems to continue another.
 tl::expected<void, refusal> check_new_divisions(nodes::league_access& access,
                                                 std::span<imported_season> seasons,

@@ -8,6 +8,7 @@
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
+#include "server/imports/compatibility/former_keys.hpp"
 #include "server/imports/import_check.hpp"
 #include "server/imports/import_limits.hpp"
 #include "server/imports/outcome_check.hpp"

@@ -87,4 +87,11 @@ std::vector<league::plain_match> stored_seasons::matches_of(const league::season
   return out;
 }
 
+tl::expected<bool, refusal> is_new_division(nodes::league_access& access, const std::string& key) {
+  const stored_seasons stored{access, key};
+  if (const auto& failure = stored.failure())
+    return tl::unexpected{*failure};
+  return stored.is_empty();
+}
+
 } // namespace touchline::server

@@ -49,4 +49,7 @@ private:
   std::optional<refusal> failure_;
 };
 
+/// Whether a division or cup has no seasons yet.
+tl::expected<bool, refusal> is_new_division(nodes::league_access& access, const std::string& key);
+
 } // namespace touchline::server
