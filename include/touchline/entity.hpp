@@ -10,17 +10,26 @@
 //
 //   static decided<event> decide(const state&, const timer_fired&, const header&)
 //
+// If its state already says when to wake it, it adds these instead
+//
+//   static int64_t deadline_ms(const state&)    milliseconds since 1970, or 0 for never
+//   static decided<event> decide(const state&, const deadline_passed&, const header&)
+//
 // To call other entities or effects it adds
 //
 //   using calls = message_list<...>             the messages that it calls with
 //   static decided<event> decide(const state&, const replied<M>&, const header&)    for each
+//
+// To have an effect run for as long as its state has work for it, it adds
+//
+//   static std::optional<standing_effect> wanted_effect(const state&, const std::string& key)
 //
 // States are rebuilt from their events after every new build. To rebuild them only when a number
 // changes, it adds
 //
 //   static constexpr uint32_t state_revision
 //
-// `decide` and `apply` must be deterministic: no clock, random numbers, I/O or global state.
+// All these functions must be deterministic: no clock, random numbers, I/O or global state.
 #pragma once
 
 #include "touchline/header.hpp"
@@ -30,6 +39,8 @@
 
 #include <algorithm>
 #include <chrono>
+#include <concepts>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -55,6 +66,37 @@ struct timer_change {
   std::string name;
   int64_t due_ms = 0;
   bool is_irreversible = false;
+};
+
+/// The time that the entity's `deadline_ms` returned has come. The handler's events must move the
+/// deadline or remove it. Each time is handled only once, so the deadline must never return to it.
+struct deadline_passed {
+  /// The deadline that was due. Another message may have moved it since, so compare it with the
+  /// times in the state.
+  int64_t deadline_ms = 0;
+};
+
+/// An effect that runs again and again while its entity's `wanted_effect` returns it. Neither its
+/// request nor its reply is stored, so it reports its progress by sending commands to the entity.
+struct standing_effect {
+  /// Whether the effect should run now. It is called several times a second on another thread, so
+  /// it must be quick, and must hold copies of what it needs from the state.
+  using due_check = std::function<bool(int64_t now_ms, const clock_doubt& doubt)>;
+
+  /// `request` is a message whose mode is EFFECT. By default it is due at once. With a null check,
+  /// it is never due.
+  template <std::derived_from<google::protobuf::Message> Message>
+  explicit standing_effect(Message request, due_check check = always_due)
+    : number{number_of<Message>},
+      body{std::make_shared<const Message>(std::move(request))},
+      is_due{std::move(check)} {}
+
+  uint32_t number;
+  std::shared_ptr<const google::protobuf::Message> body;
+  due_check is_due;
+
+private:
+  static bool always_due(int64_t, const clock_doubt&) { return true; }
 };
 
 /// Calls that one entity may wait for at a time, and calls that it may have deferred.

@@ -69,13 +69,13 @@ std::optional<standing_effect> league_deletion::wanted_effect(const state& prese
                                                               const std::string& pyramid) {
   if (present.stage() == NO_DELETION)
     return std::nullopt;
-  auto request = std::make_shared<DeletionRun>();
-  request->set_pyramid(pyramid);
+  DeletionRun request;
+  request.set_pyramid(pyramid);
   auto is_due = [present](int64_t now_ms, const clock_doubt& doubt) {
     return is_deletion_due(present, now_ms - doubt.ahead_ms)
            || is_deletion_misdated(present, now_ms + doubt.behind_ms);
   };
-  return standing_effect{number_of<DeletionRun>, std::move(request), std::move(is_due)};
+  return standing_effect{std::move(request), std::move(is_due)};
 }
 
 } // namespace touchline::actors

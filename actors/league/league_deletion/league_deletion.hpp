@@ -4,7 +4,6 @@
 #pragma once
 
 #include "messages/league/administration/league_deletion.hpp"
-#include "touchline/detail/entity_adapter.hpp"
 #include "touchline/entity.hpp"
 
 namespace touchline::actors {

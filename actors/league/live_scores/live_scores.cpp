@@ -24,11 +24,11 @@ decided<LiveScoresEvent> live_scores::decide(const state& present, const LiveLis
   return decision<event>{}.answer_with(reply);
 }
 
-decided<LiveScoresEvent> live_scores::decide(const state& present, const DeadlinePassed& message,
+decided<LiveScoresEvent> live_scores::decide(const state& present, const deadline_passed& message,
                                              const header&) {
   decision<event> result;
   for (const auto& x : present.matches())
-    if (x.until_ms() <= message.deadline_ms())
+    if (x.until_ms() <= message.deadline_ms)
       result.events.emplace_back().mutable_published()->set_number(x.number());
   return result;
 }

@@ -4,7 +4,6 @@
 
 #include "actors/league/live_scores/live_scores.pb.h"
 #include "messages/league/matches/live_scores.hpp"
-#include "messages/runtime/operations.hpp"
 #include "touchline/entity.hpp"
 
 #include <cstdint>
@@ -20,7 +19,7 @@ struct live_scores {
   static constexpr std::string_view kind = "live-scores";
   using state = LiveScoresState;
   using event = LiveScoresEvent;
-  using messages = message_list<LivePublish, LiveList, DeadlinePassed>;
+  using messages = message_list<LivePublish, LiveList>;
 
   /// Replaces the match's live score.
   static decided<event> decide(const state&, const LivePublish&, const header&);
@@ -29,7 +28,7 @@ struct live_scores {
   static decided<event> decide(const state&, const LiveList&, const header&);
 
   /// Withdraws the scores that have expired.
-  static decided<event> decide(const state&, const DeadlinePassed&, const header&);
+  static decided<event> decide(const state&, const deadline_passed&, const header&);
 
   static void apply(state&, const event&);
 

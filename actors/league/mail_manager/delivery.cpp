@@ -4,6 +4,7 @@
 #include "actors/league/mail_manager/match_emails.hpp"
 #include "messages/league/administration/league_effects.hpp"
 #include "messages/runtime/text.hpp"
+#include "touchline/retry_policy.hpp"
 
 #include <algorithm>
 #include <map>
@@ -34,12 +35,7 @@ event failed(uint64_t letter, const std::string& reason) {
   return fact;
 }
 
-int64_t pause_after(uint32_t attempts) {
-  auto pause_ms = first_mail_pause_ms;
-  for (uint32_t i = 1; i < attempts && pause_ms < longest_mail_pause_ms; ++i)
-    pause_ms *= 2;
-  return std::min(pause_ms, longest_mail_pause_ms);
-}
+constexpr retry_policy mail_retries{first_mail_pause_ms, longest_mail_pause_ms};
 
 bool is_out_of_patience(const MailManagerState& now, const WaitingLetter& x, int64_t time_ms) {
   return !now.has_pause() && time_ms - x.since_ms() > mail_patience_ms;
@@ -54,7 +50,7 @@ int64_t unless_misdated(int64_t due_ms, int64_t time_ms, int64_t longest_delay_m
 int64_t letter_delay_ms(const MailLetter& letter) {
   return letter.reason().empty()
            ? std::clamp<int64_t>(letter.due_ms() - letter.made_ms(), 0, gathering_ms)
-           : pause_after(letter.attempts());
+           : mail_retries.delay_ms(letter.attempts());
 }
 
 /// When an email can be taken, as seen at `time_ms`.
@@ -128,7 +124,7 @@ decision<event> put_off(const MailManagerState& now, const WaitingLetter& x,
     outcome = failed(number, report.reason());
   } else {
     outcome.mutable_put_off()->set_letter(number);
-    outcome.mutable_put_off()->set_due_ms(time_ms + pause_after(report.attempts()));
+    outcome.mutable_put_off()->set_due_ms(time_ms + mail_retries.delay_ms(report.attempts()));
     outcome.mutable_put_off()->set_reason(report.reason());
   }
   return std::move(result.record(std::move(outcome)));
@@ -194,16 +190,16 @@ std::optional<standing_effect> mail_manager::wanted_effect(const state& now,
                                                            const std::string& pyramid) {
   if (now.waiting().empty() && now.failed().empty())
     return std::nullopt;
-  auto request = std::make_shared<MailSend>();
-  request->set_pyramid(pyramid);
-  request->set_waiting(static_cast<uint32_t>(now.waiting_size()));
-  request->set_failed(static_cast<uint32_t>(now.failed_size()));
+  MailSend request;
+  request.set_pyramid(pyramid);
+  request.set_waiting(static_cast<uint32_t>(now.waiting_size()));
+  request.set_failed(static_cast<uint32_t>(now.failed_size()));
   // Failed emails need no work, but count in the metrics.
   if (now.waiting().empty())
-    return standing_effect{number_of<MailSend>, std::move(request), nullptr};
+    return standing_effect{std::move(request), nullptr};
   if (now.has_pause())
-    request->set_pause_reason(now.pause().reason());
-  return standing_effect{number_of<MailSend>, std::move(request), mail_due_check{now}};
+    request.set_pause_reason(now.pause().reason());
+  return standing_effect{std::move(request), mail_due_check{now}};
 }
 
 decided<event> mail_manager::decide(const state& now, const MailTake& message, const header& head) {

@@ -12,8 +12,6 @@
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/money/ledger_links.hpp"
-#include "messages/runtime/operations.hpp"
-#include "touchline/detail/entity_adapter.hpp"
 #include "touchline/entity.hpp"
 
 #include <cstdint>
@@ -26,9 +24,9 @@ struct mail_manager {
   using state = MailManagerState;
   using event = MailManagerEvent;
   using messages
-    = message_list<MailSubscribe, MailWrite, InfoFixtureChanged, DeadlinePassed, MailTake,
-                   MailReport, MailGet, MailRepeat, InfoTeamCarried, MailAlert, MailNotice,
-                   MailRemind, MailJoin, InfoTimeZoneSet, MailHold, MailCount, MailDemand>;
+    = message_list<MailSubscribe, MailWrite, InfoFixtureChanged, MailTake, MailReport, MailGet,
+                   MailRepeat, InfoTeamCarried, MailAlert, MailNotice, MailRemind, MailJoin,
+                   InfoTimeZoneSet, MailHold, MailCount, MailDemand>;
 
   static decided<event> decide(const state&, const MailSubscribe&, const header&);
 
@@ -58,7 +56,7 @@ struct mail_manager {
   static decided<event> decide(const state&, const InfoTimeZoneSet&, const header&);
 
   /// Queues scheduled items, the daily check of results and, on Mondays, the weekly summary.
-  static decided<event> decide(const state&, const DeadlinePassed&, const header&);
+  static decided<event> decide(const state&, const deadline_passed&, const header&);
 
   /// Answers with the oldest letter that is due; NOT_FOUND when none is. A paused queue hands out
   /// one email at a time to probe the server, and none of its emails expires.

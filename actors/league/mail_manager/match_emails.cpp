@@ -87,14 +87,14 @@ decided<event> mail_manager::decide(const state&, const InfoTimeZoneSet& message
   return decision<event>{}.record(std::move(fact));
 }
 
-decided<event> mail_manager::decide(const state& now, const DeadlinePassed& message,
+decided<event> mail_manager::decide(const state& now, const deadline_passed& message,
                                     const header& head) {
   decision<event> result;
   letter_maker letters{now, head, result};
-  release_scheduled(now, message.deadline_ms(), head, letters, result);
-  if (message.deadline_ms() < now.next_day_ms())
+  release_scheduled(now, message.deadline_ms, head, letters, result);
+  if (message.deadline_ms < now.next_day_ms())
     return result;
-  const auto reached_ms = std::max(head.plausible_ms(), message.deadline_ms());
+  const auto reached_ms = std::max(head.plausible_ms(), message.deadline_ms);
   event fact;
   fact.set_next_day_ms(next_day_after(reached_ms, now.next_day_ms()));
   result.record(std::move(fact));

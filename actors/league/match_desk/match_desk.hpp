@@ -12,7 +12,6 @@
 #include "messages/league/matches/live_recording.hpp"
 #include "messages/league/matches/match_desk.hpp"
 #include "messages/league/matches/match_sheets.hpp"
-#include "messages/runtime/operations.hpp"
 #include "touchline/entity.hpp"
 
 namespace touchline::actors {
@@ -54,9 +53,9 @@ struct match_desk {
   using messages
     = message_list<ResultReport, ReportDrop, FixtureConsent, GroundClose, DeskUpdate, LineUpReport,
                    MatchReport, RefereeAppoint, PlayerSuspend, PlayerRegister, PlayerApprove,
-                   RefereeAnswer, RefereeGet, NoteAcknowledge, DeskGet, DeskNews, DeadlinePassed,
-                   DeskLink, DeskShare, DeskUndoStep, AgeChecked, DeskPeople, SquadChecked,
-                   LiveRecord, LiveRemove>;
+                   RefereeAnswer, RefereeGet, NoteAcknowledge, DeskGet, DeskNews, DeskLink,
+                   DeskShare, DeskUndoStep, AgeChecked, DeskPeople, SquadChecked, LiveRecord,
+                   LiveRemove>;
 
   /// Takes the report of one club in the place of what it said before. When the other one has said
   /// the same, that is the result. Refuses a match that is another's, has no day, or is not due. A
@@ -127,7 +126,7 @@ struct match_desk {
   static decided<event> decide(const state&, const DeskUndoStep&, const header&);
 
   /// One report has become enough, or a command has waited too long for the divisions' settings.
-  static decided<event> decide(const state&, const DeadlinePassed&, const header&);
+  static decided<event> decide(const state&, const deadline_passed&, const header&);
 
   /// Sends changes on: disciplinary points to the table, records to the linked desks, age limits to
   /// the teams, and alerts to the mail manager.

@@ -487,16 +487,16 @@ decided<event> match_desk::decide(const state& now, const ReportDrop& message, c
     result.answer_with(as_told(next, next.matches(static_cast<int>(message.number()) - 1))));
 }
 
-decided<event> match_desk::decide(const state& now, const DeadlinePassed& message,
+decided<event> match_desk::decide(const state& now, const deadline_passed& message,
                                   const header& head) {
   decision<event> result;
-  if (const auto due = settings_deadline_ms(now); due != 0 && due <= message.deadline_ms()) {
+  if (const auto due = settings_deadline_ms(now); due != 0 && due <= message.deadline_ms) {
     end_wait_for_settings(now, head, true, result);
     return result;
   }
   for (auto& match : now.matches()) {
     const auto due = earliest_enough_ms(now, match);
-    if (due == 0 || due > message.deadline_ms())
+    if (due == 0 || due > message.deadline_ms)
       continue;
     const auto& report = only_report(match);
     const auto latest_due_ms = due + report.doubt_ms();
@@ -512,7 +512,7 @@ decided<event> match_desk::decide(const state& now, const DeadlinePassed& messag
     settle(match, now, result);
     result.continue_flow(report.flow(), sent);
   }
-  fine_for_late_results(now, message.deadline_ms(), head, result);
+  fine_for_late_results(now, message.deadline_ms, head, result);
   return result;
 }
 

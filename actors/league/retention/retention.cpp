@@ -285,13 +285,13 @@ std::optional<standing_effect> retention::wanted_effect(const state& present,
   const auto has_accounts = !present.deleted_accounts().empty();
   if (present.months() == 0 && !has_accounts)
     return std::nullopt;
-  auto request = std::make_shared<RetentionRun>();
-  request->set_pyramid(pyramid);
+  RetentionRun request;
+  request.set_pyramid(pyramid);
   const auto check_ms = present.next_check_ms();
   const auto is_due = [has_accounts, check_ms](int64_t now_ms, const clock_doubt& doubt) {
     return has_accounts || is_retention_check_due(check_ms, now_ms, doubt);
   };
-  return standing_effect{number_of<RetentionRun>, std::move(request), is_due};
+  return standing_effect{std::move(request), is_due};
 }
 
 } // namespace touchline::actors

@@ -3,7 +3,6 @@
 
 #include "actors/league/retention/retention.pb.h"
 #include "messages/league/privacy/retention.hpp"
-#include "touchline/detail/entity_adapter.hpp"
 #include "touchline/entity.hpp"
 
 #include <cstdint>

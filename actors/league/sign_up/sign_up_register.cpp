@@ -113,15 +113,15 @@ std::optional<standing_effect> sign_up_register::wanted_effect(const state& all,
       first = &x;
   if (!first)
     return std::nullopt;
-  auto request = std::make_shared<ExpiryRun>();
-  request->set_pyramid(first->pyramid());
-  request->set_check_ms(first->check_ms());
-  request->set_expires_ms(first->expires_ms());
+  ExpiryRun request;
+  request.set_pyramid(first->pyramid());
+  request.set_check_ms(first->check_ms());
+  request.set_expires_ms(first->expires_ms());
   // A warning names a date, so it needs a trusted clock too.
   const auto is_due = [due_ms = first->check_ms()](int64_t now_ms, const clock_doubt& doubt) {
     return !doubt.is_doubted() && now_ms >= due_ms;
   };
-  return standing_effect{number_of<ExpiryRun>, std::move(request), is_due};
+  return standing_effect{std::move(request), is_due};
 }
 
 } // namespace touchline::actors

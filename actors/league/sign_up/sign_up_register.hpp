@@ -4,7 +4,6 @@
 
 #include "actors/league/sign_up/sign_up_register.pb.h"
 #include "messages/league/administration/sign_up.hpp"
-#include "touchline/detail/entity_adapter.hpp"
 #include "touchline/entity.hpp"
 
 namespace touchline::actors {

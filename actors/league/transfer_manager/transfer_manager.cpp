@@ -1,10 +1,10 @@
 #include "actors/league/transfer_manager/transfer_manager.hpp"
 
 #include "actors/league/calendar.hpp"
+#include "actors/league/compatibility/legacy_transfers.hpp"
 #include "actors/league/local_date.hpp"
 #include "actors/league/mail_alerts.hpp"
 #include "actors/league/team_manager/squad_rules.hpp"
-#include "actors/league/transfer_manager/legacy_transfers.hpp"
 #include "actors/league/transfer_manager/transfer_saga.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/privacy/removed_person.hpp"
@@ -550,16 +550,16 @@ decided<event> transfer_manager::decide(const state&, const InfoTimeZoneSet& mes
   return decision<event>{}.record(std::move(fact));
 }
 
-decided<event> transfer_manager::decide(const state& now, const DeadlinePassed& message,
+decided<event> transfer_manager::decide(const state& now, const deadline_passed& message,
                                         const header&) {
   decision<event> result;
-  if (message.deadline_ms() > now.passed_ms()) {
+  if (message.deadline_ms > now.passed_ms()) {
     event fact;
-    fact.set_deadline_passed(message.deadline_ms());
+    fact.set_deadline_passed(message.deadline_ms);
     result.record(std::move(fact));
   }
   for (auto& x : now.open()) {
-    if (!can_be_called_off(x) || x.details().deadline_ms() > message.deadline_ms())
+    if (!can_be_called_off(x) || x.details().deadline_ms() > message.deadline_ms)
       continue;
     auto sent = result.messages.size();
     add_calling_off(now, x, {DEADLINE_EXCEEDED, silence_of(x)}, false, result);

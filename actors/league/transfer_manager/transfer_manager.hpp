@@ -6,7 +6,6 @@
 #include "messages/league/clubs/person_links.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/clubs/transfers.hpp"
-#include "messages/runtime/operations.hpp"
 #include "touchline/entity.hpp"
 
 namespace touchline::actors {
@@ -29,10 +28,9 @@ struct transfer_manager {
   static constexpr std::string_view kind = "transfer-manager";
   using state = TransferManagerState;
   using event = TransferManagerEvent;
-  using messages
-    = message_list<TransferIn, TransferOut, TransferPropose, TransferAccept, TransferDecline,
-                   TransferConfirm, InfoLeagueConfigured, DeadlinePassed, TransferGet, TransferList,
-                   TransferFollow, InfoTimeZoneSet>;
+  using messages = message_list<TransferIn, TransferOut, TransferPropose, TransferAccept,
+                                TransferDecline, TransferConfirm, InfoLeagueConfigured, TransferGet,
+                                TransferList, TransferFollow, InfoTimeZoneSet>;
 
   /// Begins a transfer to a team, from another one or from outside the league; the answer comes
   /// when it has ended. Refuses bad keys, players and fees, a team that buys from itself, a day
@@ -62,7 +60,7 @@ struct transfer_manager {
   static decided<event> decide(const state&, const InfoLeagueConfigured&, const header&);
 
   /// Calls off every transfer whose deadline has passed before a side was asked to pay.
-  static decided<event> decide(const state&, const DeadlinePassed&, const header&);
+  static decided<event> decide(const state&, const deadline_passed&, const header&);
 
   /// Refuses when the transfer is not known, or not any more.
   static decided<event> decide(const state&, const TransferGet&, const header&);

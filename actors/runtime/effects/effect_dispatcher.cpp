@@ -1,6 +1,7 @@
 #include "actors/runtime/effects/effect_dispatcher.hpp"
 
 #include "actors/runtime/effects/effect_control.hpp"
+#include "actors/runtime/entities/handler_mistakes.hpp"
 #include "messages/runtime/revision.hpp"
 
 #include <spdlog/spdlog.h>
@@ -70,6 +71,8 @@ void effect_dispatcher::take_changes(const effects_committed& report) {
       spdlog::error("call {} of {} waits for the effect with the number {}, which this program "
                     "does not have",
                     call.id(), report.caller, call.request().number());
+  if (const auto mistake = find_standing_mistake(report.changes->standing))
+    around_.node->mistakes->warn(report.caller, *mistake);
   for (auto& [number, queue] : queues_)
     queue.update(report);
   advance();

@@ -55,6 +55,9 @@ public:
   /// Whether this node is set up for a standing effect. If not, it is never due.
   virtual bool offers(uint32_t /*number*/) const { return true; }
 
+  /// Whether it skips idle time. `note_progress` then also tells when a standing effect is due.
+  virtual bool skips_time() const { return false; }
+
   /// An attempt has failed, and will be retried.
   virtual void note_failure(uint32_t /*number*/, const std::string& /*caller*/,
                             uint32_t /*attempts*/, const std::string& /*error*/) {}

@@ -2,6 +2,7 @@
 
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/payload.hpp"
+#include "touchline/retry_policy.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/send.hpp>
@@ -10,6 +11,7 @@
 
 #include <algorithm>
 #include <array>
+#include <numeric>
 
 namespace touchline::actors {
 
@@ -17,13 +19,6 @@ namespace {
 
 std::string shown_id(const std::pair<std::string, uint64_t>& id) {
   return id.first + '#' + std::to_string(id.second);
-}
-
-int64_t backoff_ms(const effect_options& options, uint32_t attempts) {
-  auto delay = options.first_delay;
-  for (uint32_t i = 1; i < attempts && delay < options.longest_delay; ++i)
-    delay *= 2;
-  return std::min(delay, options.longest_delay).count();
 }
 
 caf::telemetry::int_counter* effect_counter(const effect_surroundings& around,
@@ -168,12 +163,33 @@ void effect_queue::enter(pending& x, phase next, int64_t at_ms) {
 
 // -- attempts -------------------------------------------------------------------------------------
 
-bool effect_queue::is_due(const pending& x) const {
+tl::expected<bool, std::string> effect_queue::is_due(const pending& x, int64_t later_by_ms) const {
   if (!x.standing || !x.standing->is_due || !around_.executor
       || !around_.executor->offers(effect_.number))
     return false;
   const auto time = around_.node->time->read();
-  return x.standing->is_due(time.now_ms, time.doubt);
+  try {
+    return x.standing->is_due(time.now_ms + later_by_ms, time.doubt);
+  } catch (const std::exception& failure) {
+    return tl::unexpected{fmt::format("`is_due` threw an exception: {}", failure.what())};
+  } catch (...) {
+    return tl::unexpected{std::string{"`is_due` threw an unknown exception."}};
+  }
+}
+
+int64_t effect_queue::first_due_ms(const pending& x) const {
+  constexpr std::chrono::milliseconds horizon = std::chrono::years{1'000};
+  const auto is_due_in = [&](int64_t delay_ms) { return is_due(x, delay_ms).value_or(true); };
+  if (is_due_in(0))
+    return 0;
+  int64_t late_ms = horizon.count();
+  if (!is_due_in(late_ms))
+    return INT64_MAX;
+  for (int64_t early_ms = 0; early_ms + 1 < late_ms;) {
+    const auto middle_ms = std::midpoint(early_ms, late_ms);
+    (is_due_in(middle_ms) ? late_ms : early_ms) = middle_ms;
+  }
+  return now_ms() + late_ms;
 }
 
 void effect_queue::tick() {
@@ -187,7 +203,7 @@ void effect_queue::tick() {
   while (!recording_.empty() && recording_.begin()->first.first < steady_ms)
     send_result(*recording_.begin()->second);
   for (auto at = idle_.begin(); at != idle_.end();)
-    if (auto& x = *at++->second; is_due(x))
+    if (auto& x = *at++->second; is_due(x).value_or(true))
       enter(x, phase::waiting, now);
 }
 
@@ -203,7 +219,10 @@ void effect_queue::start_attempts() {
     if (x.unfinished.size() >= (is_standing ? 1 : max_attempts_at_once)) {
       ++x.attempts;
       fail_attempt(x, "Earlier attempts have timed out, but have not returned.");
-    } else if (is_standing && !is_due(x)) {
+    } else if (const auto due = is_standing ? is_due(x) : true; !due.has_value()) {
+      ++x.attempts;
+      fail_attempt(x, due.error());
+    } else if (!*due) {
       rest(x);
     } else {
       start(x);
@@ -270,7 +289,8 @@ void effect_queue::fail_attempt(pending& x, const std::string& error) {
                                         name_, x.attempts, x.error)));
   if (around_.executor)
     around_.executor->note_failure(effect_.number, x.id->first, x.attempts, x.error);
-  enter(x, phase::waiting, now_ms() + backoff_ms(options, x.attempts));
+  const retry_policy retries{options.first_delay.count(), options.longest_delay.count()};
+  enter(x, phase::waiting, now_ms() + retries.delay_ms(x.attempts));
 }
 
 void effect_queue::clear_error(pending& x) {
@@ -306,6 +326,9 @@ std::optional<int64_t> effect_queue::next_ms(bool is_paused) const {
     = std::ranges::find_if(running_, [](const auto& x) { return !x.second.stop.stop_requested(); });
   if (oldest != running_.end())
     next = std::min(next, oldest->second.timeout_ms);
+  if (!idle_.empty() && !is_paused && around_.executor && around_.executor->skips_time())
+    for (const auto& [place, x] : idle_)
+      next = std::min(next, first_due_ms(*x));
   return next == INT64_MAX ? std::nullopt : std::optional{next};
 }
 

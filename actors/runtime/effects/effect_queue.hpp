@@ -91,7 +91,10 @@ private:
   void update_standing(const effects_committed& report);
   void remove(pending& x);
   void enter(pending& x, phase next, int64_t at_ms = 0);
-  bool is_due(const pending& x) const;
+  /// The error is the text of an exception from the application's check.
+  tl::expected<bool, std::string> is_due(const pending& x, int64_t later_by_ms = 0) const;
+  /// 0 if it is due already, and INT64_MAX for never. Assumes that it stays due from then on.
+  int64_t first_due_ms(const pending& x) const;
   void rest(pending& x);
   void start(pending& x);
   void fail_attempt(pending& x, const std::string& error);

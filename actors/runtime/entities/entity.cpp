@@ -1,5 +1,7 @@
 #include "actors/runtime/entities/entity.hpp"
 
+#include "messages/runtime/operations.hpp"
+
 #include "messages/runtime/calls.hpp"
 #include "messages/runtime/deletion.hpp"
 #include "messages/runtime/effects.hpp"
@@ -7,6 +9,12 @@
 #include <algorithm>
 
 namespace touchline::actors {
+
+static_assert(deadline_passed_number == number_of<DeadlinePassed>);
+
+deadline_passed to_deadline_passed(const google::protobuf::Message& body) {
+  return {dynamic_cast<const DeadlinePassed&>(body).deadline_ms()};
+}
 
 namespace {
 

@@ -43,6 +43,15 @@ std::optional<std::string> find_lost_message(uint32_t number, const encoded_deci
   return std::nullopt;
 }
 
+std::optional<std::string> find_standing_mistake(const std::optional<standing_effect>& wanted) {
+  const auto* info = wanted ? catalogue_data::find(wanted->number) : nullptr;
+  if (!wanted || (info && info->is_effect))
+    return std::nullopt;
+  return fmt::format("`wanted_effect` returns {0}, which is not an effect of the application. Give "
+                     "it `mode: EFFECT`, and register it with .effect<{0}>(...).",
+                     wanted->body->GetDescriptor()->name());
+}
+
 void mistake_log::warn(const std::string& address, const std::string& mistake) {
   const auto now = std::chrono::steady_clock::now();
   {

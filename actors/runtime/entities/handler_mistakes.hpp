@@ -20,6 +20,9 @@ std::optional<std::string> find_answer_mistake(const header& head, uint32_t numb
 /// A sentence about the first message of the decision that has no receiver because a key is empty.
 std::optional<std::string> find_lost_message(uint32_t number, const encoded_decision& decided);
 
+/// A sentence about a standing effect whose message is not an effect, and so would never run.
+std::optional<std::string> find_standing_mistake(const std::optional<standing_effect>& wanted);
+
 /// Logs each mistake at most once a minute. There are as many as the catalogue has handlers.
 /// Thread safe.
 class mistake_log {

@@ -60,14 +60,11 @@ struct call_result {
   }
 };
 
-/// An effect that follows from a state instead of a decision. Nothing about it is stored. It runs
-/// whenever it is due, so it must change the state by sending commands.
-struct standing_effect {
-  uint32_t number = 0;
-  std::shared_ptr<const google::protobuf::Message> body;
-  /// Called on another thread, so it must not refer to the state.
-  std::function<bool(int64_t now_ms, const clock_doubt& doubt)> is_due;
-};
+/// The number of the message deadline.passed, whose type is not installed.
+inline constexpr uint32_t deadline_passed_number = 48;
+
+/// The content of that message.
+deadline_passed to_deadline_passed(const google::protobuf::Message& body);
 
 struct workflow_definition;
 
@@ -157,12 +154,21 @@ concept decides_on
 
 template <class Entity>
 concept has_state_deadline = requires(const typename Entity::state& state) {
-  Entity::deadline_ms(state);
+  { Entity::deadline_ms(state) } -> std::same_as<int64_t>;
 };
+
+/// An entity with timers may use the name `deadline_ms` for something else.
+template <class Entity>
+concept wakes_by_deadline = has_state_deadline<Entity> && decides_on<Entity, deadline_passed>;
 
 template <class Entity>
 concept wants_effects = requires(const typename Entity::state& state, const std::string& key) {
-  Entity::wanted_effect(state, key);
+  { Entity::wanted_effect(state, key) } -> std::convertible_to<std::optional<standing_effect>>;
+};
+
+template <class Entity>
+concept names_wanted_effect = requires {
+  &Entity::wanted_effect;
 };
 
 /// The entity's `calls`. Entities from before Touchline 0.4 may use that name for something else.
@@ -176,11 +182,6 @@ auto calls_of() {
 
 /// An entity of the given type. Besides what touchline/entity.hpp lists, the type may have
 ///
-///   static int64_t deadline_ms(const state&)
-///     in place of timers: when it wants to handle deadline.passed; 0 for never. Its calls then
-///     have no timeouts
-///   static std::optional<standing_effect> wanted_effect(const state&, const std::string& key)
-///     for work that must go on during an upgrade from Touchline 0.3, when calls cannot be stored
 ///   static void add_consequences(const state&, const header&, decision<event>&)
 ///     adds to each decision what follows from its events; the state is the one before them
 ///   using cached_reads = message_list<...>
@@ -193,6 +194,11 @@ public:
 
   tl::expected<encoded_decision, refusal> decide(const header& head, uint32_t number,
                                                  const google::protobuf::Message& body) override {
+    if constexpr (wakes_by_deadline<Context>)
+      if (number == deadline_passed_number) {
+        decided_.clear();
+        return encode(head, Context::decide(state_, to_deadline_passed(body), head));
+      }
     return dispatch(typename Context::messages{}, head, number, body);
   }
 
@@ -233,10 +239,12 @@ public:
   }
 
   int64_t deadline_ms() const override {
-    if constexpr (has_state_deadline<Context>)
-      return Context::deadline_ms(state_);
-    else
-      return 0;
+    if constexpr (wakes_by_deadline<Context>) {
+      // A negative time cannot be stored, and has passed like any other early time.
+      const auto due_ms = Context::deadline_ms(state_);
+      return due_ms < 0 ? 1 : due_ms;
+    }
+    return 0;
   }
 
   const google::protobuf::Message& state_message() const override { return state_; }
@@ -353,9 +361,33 @@ struct reply_handlers;
 template <class Entity, class... Messages>
 struct reply_handlers<Entity, message_list<Messages...>> {
   static constexpr bool are_complete = (decides_on<Entity, replied<Messages>> && ...);
-  static constexpr bool need_timers = sizeof...(Messages) > 0 && !has_state_deadline<Entity>;
+  static constexpr bool need_timers = sizeof...(Messages) > 0 && !wakes_by_deadline<Entity>;
   static std::vector<uint32_t> numbers() { return {number_of<Messages>...}; }
 };
+
+template <class Entity>
+std::vector<uint32_t> handled_numbers_of() {
+  auto numbers = handlers<Entity, typename Entity::messages>::numbers();
+  if constexpr (wakes_by_deadline<Entity>)
+    numbers.push_back(deadline_passed_number);
+  return numbers;
+}
+
+template <class Entity>
+consteval bool check_deadline() {
+  constexpr bool has_timers = decides_on<Entity, timer_fired>;
+  constexpr bool has_handler = decides_on<Entity, deadline_passed>;
+  static_assert(!has_timers || !wakes_by_deadline<Entity>,
+                "An entity cannot have both timers and `deadline_ms`. Handle either timer_fired "
+                "or deadline_passed.");
+  static_assert(has_timers || has_handler || !has_state_deadline<Entity>,
+                "The entity has `deadline_ms` but no handler for it. Add: static decided<event> "
+                "decide(const state&, const deadline_passed&, const header&)");
+  static_assert(has_timers || !has_handler || has_state_deadline<Entity>,
+                "The entity handles deadline_passed but has no deadline. Add: static int64_t "
+                "deadline_ms(const state&)");
+  return has_timers ? !wakes_by_deadline<Entity> : has_handler == has_state_deadline<Entity>;
+}
 
 template <class Entity>
 std::vector<uint32_t> cached_reads_of() {
@@ -414,10 +446,16 @@ entity_kind kind_of_context() {
                   "The entity lists a message in `calls` but does not handle its reply. Add: "
                   "static decided<event> decide(const state&, const replied<Message>&, const "
                   "header&)");
-  } else if constexpr (handlers<Entity, typename Entity::messages>::are_complete) {
+  } else if constexpr (names_wanted_effect<Entity> && !wants_effects<Entity>) {
+    static_assert(sizeof(Entity) == 0,
+                  "`wanted_effect` has the wrong form. Declare it as: static "
+                  "std::optional<standing_effect> wanted_effect(const state&, const std::string& "
+                  "key)");
+  } else if constexpr (handlers<Entity, typename Entity::messages>::are_complete
+                       && check_deadline<Entity>()) {
     constexpr bool handles_timers = decides_on<Entity, timer_fired>;
     return {std::string{Entity::kind},
-            handlers<Entity, typename Entity::messages>::numbers(),
+            handled_numbers_of<Entity>(),
             [] { return std::make_unique<context_entity<Entity>>(); },
             handles_timers || reply_handlers<Entity>::need_timers,
             cached_reads_of<Entity>(),

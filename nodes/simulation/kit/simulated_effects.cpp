@@ -35,7 +35,7 @@ struct simulated_effects::executor final : actors::effect_executor {
   }
 
   int64_t now_ms() const override { return calendar.now_ms(); }
-  bool offers(uint32_t number) const override { return owner && owner->fakes_.contains(number); }
+  bool skips_time() const override { return true; }
 
   void note_progress(bool has_work, std::optional<int64_t> due_ms) override {
     is_busy = has_work;
@@ -198,6 +198,9 @@ void simulated_effects::end(attempt& x) {
       x.has_fault && !x.result && delay <= max_provoked_first_delay)
     recovered_ms_
       = std::max<int64_t>(recovered_ms_, now_ms() + max_faults_per_call * delay.count());
+  // A standing effect has no key, so its next run must start with a clean history.
+  if (x.result && x.job.attempt.idempotency_key.empty())
+    calls_.erase({x.job.effect->number, x.job.attempt.caller, {}});
   x.job.done(std::move(x.result));
 }
 

@@ -50,6 +50,11 @@ cluster_options options_of_test(uint64_t seed, const testing::simulation_options
   return out;
 }
 
+bool has_standing_effects() {
+  return std::ranges::any_of(actors::installed_kinds().all(),
+                             &actors::entity_kind::has_standing_effect);
+}
+
 } // namespace
 
 test_cluster::test_cluster(uint64_t seed, const testing::simulation_options& options)
@@ -60,7 +65,7 @@ test_cluster::test_cluster(uint64_t seed, const testing::simulation_options& opt
   watchers_.requests = &requests_;
   watchers_.log = &log_;
   watchers_.on_decision = [this](const std::string& address) {
-    has_new_pauses_ = has_new_pauses_ || address == actors::effect_control_address;
+    dispatchers_lag_ = dispatchers_lag_ || address == actors::effect_control_address;
     aim_at(address);
   };
   cluster_.set_observer(this);
@@ -80,6 +85,7 @@ test_cluster::~test_cluster() {
 
 void test_cluster::node_started(uint32_t node) {
   cluster_.note(node, "starts");
+  dispatchers_lag_ = dispatchers_lag_ || has_standing_effects();
   effects_.node_started(node);
 }
 
@@ -246,8 +252,10 @@ void test_cluster::aim_at(const std::string& address) {
 
 void test_cluster::end_faults() {
   aimed_crashes_left_ = 0;
-  if (faults_ && faults_->is_active())
+  if (faults_ && faults_->is_active()) {
     faults_->end();
+    dispatchers_lag_ = dispatchers_lag_ || has_standing_effects();
+  }
   for (uint32_t node = 1; node <= cluster_.nodes(); ++node)
     cluster_.node(node).clock().synchronize_with(calendar_);
 }
@@ -290,7 +298,7 @@ bool test_cluster::settle(const condition& is_interrupted, std::optional<int64_t
     effects_.set_faults(faults_ && !is_finished_ && now_ms() - began_ms < max_faulty_settling_ms);
     auto wait_us = poll_us;
     if (is_idle(std::min(now_ms(), last_due_ms))) {
-      if (std::exchange(has_new_pauses_, false)) {
+      if (std::exchange(dispatchers_lag_, false)) {
         wait_us = 2 * actors::pause_check_ms * millisecond;
       } else if (!end_ms && effects_.is_recovering()) {
         skip_to(next_due_ms().value_or(0));
@@ -302,14 +310,15 @@ bool test_cluster::settle(const condition& is_interrupted, std::optional<int64_t
     if (cluster_.run_until([&] { return is_interrupted && is_interrupted(); },
                            std::min(wait_us, end_us - cluster_.now_us()))
         || cluster_.now_us() >= end_us) {
-      has_new_pauses_ = has_new_pauses_ || wait_us != poll_us;
+      dispatchers_lag_ = dispatchers_lag_ || wait_us != poll_us;
       return false;
     }
   }
   is_restless_ = true;
   cluster_.report(fmt::format("The cluster is still busy {} seconds after the last fault. Look for "
-                              "entities that keep sending messages to each other, or a timer that "
-                              "is always restarted in the past.",
+                              "entities that keep sending messages to each other, a timer that is "
+                              "always restarted in the past, or a deadline or standing effect that "
+                              "stays due.",
                               max_settling_us / second));
   return false;
 }

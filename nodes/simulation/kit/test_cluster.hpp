@@ -88,8 +88,8 @@ private:
   bool is_finished_ = false;
   /// The cluster failed to settle once, and is not waited for again.
   bool is_restless_ = false;
-  /// An effect was paused or resumed, and the dispatchers may not know yet.
-  bool has_new_pauses_ = false;
+  /// The dispatchers may not know yet of a changed pause, or of a new leader's standing effects.
+  bool dispatchers_lag_ = false;
 };
 
 } // namespace touchline::simulated

@@ -52,8 +52,11 @@ public:
                  [head, result](entity& x) { return x.take_reply(head, result); });
   }
 
-  std::optional<actors::standing_effect> wanted_effect(const std::string& key) const override {
-    return live_->wanted_effect(key);
+  std::optional<standing_effect> wanted_effect(const std::string& key) const override {
+    auto wanted = live_->wanted_effect(key);
+    if (const auto mistake = actors::find_standing_mistake(wanted))
+      watchers_.determinism.add_finding(*mistake);
+    return wanted;
   }
 
   std::string replay_problem(const std::string& address) const override {

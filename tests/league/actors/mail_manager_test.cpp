@@ -166,9 +166,7 @@ public:
   /// Goes to the next day on which results are looked at.
   void pass_day() {
     now_ms = mail_manager::deadline_ms(state_);
-    DeadlinePassed x;
-    x.set_deadline_ms(now_ms);
-    BOOST_TEST(send(x) == "ok");
+    BOOST_TEST(send(deadline_passed{now_ms}) == "ok");
   }
 
   /// The outcome for each team, or the refusal.
@@ -535,8 +533,7 @@ BOOST_AUTO_TEST_CASE(each_day_results_are_looked_at_and_each_monday_everybody_ge
   BOOST_TEST(x.take().letter() == 0u);
   // A node that was away for a week looks at all of it, once.
   x.now_ms = mail_manager::deadline_ms(x.edit()) + 7 * day + minute;
-  DeadlinePassed late;
-  late.set_deadline_ms(mail_manager::deadline_ms(x.edit()));
+  const deadline_passed late{mail_manager::deadline_ms(x.edit())};
   BOOST_TEST(x.send(late) == "ok");
   BOOST_TEST(x.send(late) == "ok");
   auto all = x.mail();

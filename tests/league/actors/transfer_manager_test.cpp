@@ -165,11 +165,8 @@ TransferConfirm refused(const std::string& team, TransferStep step) {
   return refused(team, step, "t1");
 }
 
-DeadlinePassed deadline(int64_t ms) {
-  DeadlinePassed x;
-  x.set_key("en");
-  x.set_deadline_ms(ms);
-  return x;
+deadline_passed deadline(int64_t ms) {
+  return {ms};
 }
 
 Transfers list_of(transfers_context& league) {

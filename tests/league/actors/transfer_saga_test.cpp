@@ -458,9 +458,7 @@ private:
   }
 
   void pass_deadline() {
-    DeadlinePassed message;
-    message.set_key("en");
-    message.set_deadline_ms(transfer_manager::deadline_ms(manager_));
+    const deadline_passed message{transfer_manager::deadline_ms(manager_)};
     take(transfer_manager::decide(manager_, message, {}));
   }
 

@@ -102,9 +102,7 @@ public:
     const auto due = actors::match_desk::deadline_ms(desk);
     if (due == 0 || due > now_ms)
       return;
-    DeadlinePassed x;
-    x.set_deadline_ms(due);
-    to_desk(x);
+    to_desk(deadline_passed{due});
     BOOST_TEST(actors::match_desk::deadline_ms(desk) != due, "it would be told again for ever");
   }
 

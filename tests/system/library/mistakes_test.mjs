@@ -25,12 +25,20 @@ const inProto = [
   ['OWN_ACCOUNT without an account', 'MEMBER about: ANYONE', 'MEMBER about: OWN_ACCOUNT', /no `account` field/]
 ];
 
+const handlerOf = input => `static decided<event> decide(const state&, const ${input}&, const header&);\n`;
+
 const inSource = [
   ['a missing handler', / {2}static decided<event> decide\(const state& count[^]*?\n {2}}\n/, '', /no handler for it/, /demo::Get/],
   ['a missing apply', /\bapply\(/g, 'add_to(', /has no `apply`/, /counter/],
   ['an apply that takes a copy', 'apply(state& count', 'apply(state count', /`apply` works on a copy/, /counter/],
   ['an apply that returns a copy', /void apply\(state& count[^]*?\n {2}}/, 'state apply(const state& count, event) { return count; }', /works on a copy/],
   ['a missing kind', /.*kind = .*/, '', /An entity needs `kind`/, /counter/],
+  ['a deadline without a handler', 'using messages', 'static int64_t deadline_ms(const state&);\nusing messages', /`deadline_ms` but no handler/],
+  ['a handler without a deadline', 'using messages', `${handlerOf('deadline_passed')}using messages`, /has no deadline. Add/],
+  ['both timers and a deadline', 'using messages',
+    `static int64_t deadline_ms(const state&);\n${handlerOf('deadline_passed')}${handlerOf('timer_fired')}using messages`, /both timers and/],
+  ['a wanted_effect without a key', 'using messages',
+    'static std::optional<standing_effect> wanted_effect(const state&);\nusing messages', /`wanted_effect` has the wrong form/],
   ['a type that is no message', 'demo::Get>', 'demo::Get, demo::Count>', /not a catalogue message/, /demo::Count/]
 ];
 
