@@ -233,7 +233,7 @@ public:
   }
 
   /// Adds an HTTP route for a file, a stream or HTML, such as "GET /v1/shops/{shop}/orders.csv";
-  /// see touchline/route.hpp. The method is GET, which answers HEAD too, or POST.
+  /// see touchline/route.hpp. The method is GET, which answers HEAD too, POST or DELETE.
   application& route(std::string_view http, route_function function, const route_options& options);
 
   /// Declares a setting or credential for `effect_attempt::setting`. Its value is never stored.
