@@ -1,7 +1,7 @@
 # server/: the league's program, with a folder for each feature. league_application.cpp and program/ assemble it. Each folder may
 # include only those before it here.
 set(layers shared quotas accounts seasons history league_data imports forecasts exports simulation money mail alerts deletion site people retention sign_up entries push demo program)
-set(shared_layers settings formats structure reads email gateway terminal)
+set(shared_layers settings formats structure reads effects email gateway terminal)
 
 # The league's part of web/. nodes/front embeds the rest.
 file(GLOB_RECURSE page_files RELATIVE ${PROJECT_SOURCE_DIR}/web CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/*)
@@ -27,12 +27,12 @@ touchline_batch(hot simulation/drawn_result simulation/pyramid_model simulation/
 touchline_batch(cold alerts shared/email/direct_mailer shared/email/league_sender shared/email/mail_metrics
   shared/email/smtp_connection shared/email/smtp_reply)
 touchline_batch(cold exports/event_export exports/export_command_line forecasts/forecast_command history/audit/audit_command
-  imports/requests/import_questions imports/requests/reading_options people/requests/mention_lines people/requests/person_commands
+  imports/requests/import_commands imports/requests/import_questions imports/requests/reading_options people/requests/mention_lines people/requests/person_commands
   people/requests/person_erase_command seasons/schedules/fixtures_command demo/demo_command program/league_commands
   program/league_help simulation/commands)
 touchline_batch(cold history/minute_command seasons/cup_family seasons/league_family program/league_shell program/message_examples
   demo shared/settings)
-touchline_batch(cold mail deletion retention sign_up program/league_effects)
+touchline_batch(cold shared/effects mail deletion retention sign_up program/league_effects)
 touchline_batch(cold entries)
 touchline_batch(cold push)
 touchline_batch(warm shared/formats shared/structure shared/reads shared/email shared/terminal quotas people/people_view)

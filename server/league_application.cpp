@@ -85,7 +85,7 @@ application league_application() {
 
   app.extend<access_policy>(std::make_shared<league_policy>());
   app.extend<nodes::message_rules>(std::make_shared<server::league_message_rules>());
-  app.extend<nodes::side_read_factory>(std::make_shared<server::forecast_factory>());
+  server::add_forecasts(app);
   server::add_league_view(app);
   server::add_entry_views(app);
   server::add_rules_view(app);

@@ -83,9 +83,17 @@ public:
   /// The addresses that begin with `prefix`, in order. Its cost grows with their number.
   tl::expected<std::vector<std::string>, refusal> addresses(const std::string& prefix) const;
 
+  /// One page of them: at most `limit` that are greater than `after`.
+  tl::expected<std::vector<std::string>, refusal> addresses(const std::string& prefix,
+                                                            const std::string& after,
+                                                            size_t limit) const;
+
   /// The addresses of one tenant's entities, in order.
   tl::expected<std::vector<std::string>, refusal> addresses_of_tenant(
     const std::string& tenant) const;
+
+  /// For the runtime.
+  const storage::store& store() const noexcept { return *store_; }
 
 private:
   const storage::store* store_;
@@ -112,11 +120,15 @@ public:
   /// older data.
   [[nodiscard]] virtual tl::expected<void, refusal> wait_for(const std::string& address) = 0;
 
-  /// The same for all entities of a kind, such as "account".
+  /// The same for all entities of a kind, such as "account", or for those under a pattern, such
+  /// as "seat/hall-*".
   [[nodiscard]] virtual tl::expected<void, refusal> wait_for_kind(const std::string& kind) = 0;
 
   /// The same for all entities, at a cost that does not depend on their number.
   [[nodiscard]] virtual tl::expected<void, refusal> wait_for_all() = 0;
+
+  /// The application's revision that the cluster uses. It rises when an upgrade is finished.
+  virtual tl::expected<uint32_t, refusal> revision() = 0;
 
 protected:
   virtual std::unique_ptr<entity_client> make_client(const send_options& options) = 0;

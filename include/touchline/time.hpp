@@ -22,6 +22,21 @@ struct clock_doubt {
   constexpr bool is_doubted() const noexcept { return ahead_ms != 0 || behind_ms != 0; }
 };
 
+/// What a clock shows at one instant.
+struct clock_reading {
+  int64_t now_ms = 0;
+  clock_doubt doubt;
+
+  /// The time that has certainly been reached.
+  int64_t earliest_ms() const noexcept { return now_ms - doubt.ahead_ms; }
+
+  /// The time that ordinary timers follow.
+  int64_t plausible_ms() const noexcept { return earliest_ms() + doubt.outage_ms; }
+
+  /// The time that has certainly not been passed.
+  int64_t latest_ms() const noexcept { return now_ms + doubt.behind_ms; }
+};
+
 /// Whether the stored time of a past event lies in the future, so that one of the two clock
 /// readings is wrong.
 constexpr bool is_future_dated(int64_t happened_ms, int64_t now_ms) noexcept {

@@ -14,6 +14,9 @@
 
 namespace touchline {
 
+/// `origin::from` of the commands that the command line sends.
+inline constexpr std::string_view command_line_origin = "command line";
+
 /// Longest address, in bytes: with a position it is the id of a dead letter, which has at most 240.
 inline constexpr size_t max_address_bytes = 200;
 /// Longest command id, in bytes.

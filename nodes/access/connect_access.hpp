@@ -22,6 +22,9 @@ namespace touchline::nodes {
 /// about the cluster itself.
 class cluster_access : public league_access {
 public:
+  /// Only a node's own router knows the revision, so this reads the cluster map.
+  tl::expected<uint32_t, refusal> revision() final;
+
   /// The answer of one of the nodes, asked again while nobody can answer.
   virtual tl::expected<cluster::Reply, refusal> ask(const cluster::Request& question) = 0;
 

@@ -33,6 +33,7 @@ public:
   tl::expected<void, refusal> wait_for(const std::string& address) final;
   tl::expected<void, refusal> wait_for_kind(const std::string& kind) final;
   tl::expected<void, refusal> wait_for_all() final;
+  tl::expected<uint32_t, refusal> revision() override { return routes().revisions().application; }
 
   /// The actor system of this process.
   virtual caf::actor_system& system() noexcept = 0;

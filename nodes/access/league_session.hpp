@@ -12,9 +12,6 @@
 
 namespace touchline::nodes {
 
-/// What records say of commands that came from here.
-inline constexpr std::string_view command_line_origin = "command line";
-
 /// Refuses a message that only nodes and entities can send.
 std::optional<refusal> check_not_internal(const message_info& info);
 

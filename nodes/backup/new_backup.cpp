@@ -111,7 +111,7 @@ tl::unexpected<std::string> no_progress(std::uint32_t partition) {
 /// state of one moment.
 struct backup_start {
   listed_ends ends;
-  actors::clock_reading date;
+  clock_reading date;
 };
 
 tl::expected<void, std::string> list_ends(const backup_source& from, std::uint32_t partition,
@@ -136,11 +136,11 @@ tl::expected<void, std::string> list_ends(const backup_source& from, std::uint32
 }
 
 /// The latest of the leaders' clocks that agree with their median.
-tl::expected<actors::clock_reading, std::string> read_leaders_clocks(
-  const backup_source& from, const std::function<bool()>& stop) {
+tl::expected<clock_reading, std::string> read_leaders_clocks(const backup_source& from,
+                                                             const std::function<bool()>& stop) {
   StoreQuery query;
   query.mutable_entities()->set_after(last_address);
-  std::vector<actors::clock_reading> clocks;
+  std::vector<clock_reading> clocks;
   for (std::uint32_t i = 0; i < from.partitions; ++i) {
     const auto reply = ask_source(from, i, query, StoreReply::kEntities, stop);
     if (!reply)
@@ -148,7 +148,7 @@ tl::expected<actors::clock_reading, std::string> read_leaders_clocks(
     const auto& x = reply->entities();
     clocks.push_back({x.time_ms(), {x.ahead_ms(), x.behind_ms()}});
   }
-  std::ranges::sort(clocks, {}, &actors::clock_reading::now_ms);
+  std::ranges::sort(clocks, {}, &clock_reading::now_ms);
   const auto median_ms = clocks[(clocks.size() - 1) / 2].now_ms;
   std::erase_if(clocks,
                 [median_ms](const auto& x) { return is_future_dated(x.now_ms, median_ms); });
@@ -454,7 +454,7 @@ std::uint32_t layout_for(const cluster::ClusterMap& map) {
 
 /// What the next backup of a folder says of itself.
 BackupHead next_head(const backup_source& from, const std::vector<stored_backup>& earlier,
-                     const erasure_list& erasures, const actors::clock_reading& date) {
+                     const erasure_list& erasures, const clock_reading& date) {
   BackupHead head;
   const auto erased = rewritten_hashes(erasures);
   head.mutable_erased()->Add(erased.begin(), erased.end());

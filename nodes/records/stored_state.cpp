@@ -63,6 +63,11 @@ tl::expected<std::vector<std::string>, refusal> stored_entities::addresses(
   });
 }
 
+tl::expected<std::vector<std::string>, refusal> stored_entities::addresses(
+  const std::string& prefix, const std::string& after, size_t limit) const {
+  return store_->addresses(prefix, after, limit).map_error(actors::to_refusal);
+}
+
 tl::expected<std::vector<std::string>, refusal> stored_entities::addresses_of_tenant(
   const std::string& tenant) const {
   return nodes::addresses_of_tenant(*store_, tenant).map_error(actors::to_refusal);

@@ -1,5 +1,4 @@
-// Small values that are computed from whole streams and shared between threads. For large values
-// that one thread advances in place, see stream_folds.hpp.
+// Small values that are computed from whole streams and shared between threads.
 #pragma once
 
 #include "actors/runtime/recent_table.hpp"

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "messages/runtime/error.hpp"
-#include "nodes/reports/text_table.hpp"
 #include "text/output_format.hpp"
+#include "text/text_table.hpp"
 
 #include <optional>
 #include <string>

@@ -125,7 +125,7 @@ tl::expected<token_query, refusal> query_for_token(const identity_key& key, std:
 
 // -- invitations ----------------------------------------------------------------------------------
 
-std::string invitation_code(const identity_key& key, const invitation& what) {
+std::string invitation_code(const signing_key& key, const invitation& what) {
   auto content = signed_invitation(what);
   auto signature = key.sign(invitation_purpose, content).substr(0, invitation_signature_bytes);
   return content + ':' + to_base64(signature);

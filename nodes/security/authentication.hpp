@@ -55,7 +55,7 @@ struct invitation {
 };
 
 /// What the holder of an account is given to activate it: "ACCOUNT:NUMBER:SIGNATURE".
-std::string invitation_code(const identity_key& key, const invitation& what);
+std::string invitation_code(const signing_key& key, const invitation& what);
 
 /// Reads an invitation code: UNAUTHENTICATED unless its signature fits. Whether it was used only
 /// account.activate knows.

@@ -63,7 +63,7 @@ std::string p256_point_of(const key_object& key) {
   return is_done && size == point.size() ? point : std::string{};
 }
 
-key_object vapid_key_pair(const identity_key& key) {
+key_object vapid_key_pair(const signing_key& key) {
   // Twice as many bytes as the scalar has, so that reducing them leaves no bias.
   const auto seed = key.sign("touchline vapid 1", "1") + key.sign("touchline vapid 1", "2");
   const openssl_object<BIGNUM, BN_clear_free> scalar{
@@ -194,11 +194,11 @@ std::optional<std::string> encrypt_push(std::string_view content, const std::str
   return salt + record_size_4096 + static_cast<char>(sender_key.size()) + sender_key + record;
 }
 
-std::string vapid_public_key(const identity_key& key) {
+std::string vapid_public_key(const signing_key& key) {
   return to_base64(p256_point_of(vapid_key_pair(key)));
 }
 
-std::optional<std::string> vapid_authorization(const identity_key& key, std::string_view claims) {
+std::optional<std::string> vapid_authorization(const signing_key& key, std::string_view claims) {
   const auto pair = vapid_key_pair(key);
   const auto token = to_base64(R"({"typ":"JWT","alg":"ES256"})") + '.' + to_base64(claims);
   const auto signature = sign_es256(pair, token);

@@ -1,7 +1,7 @@
 // The cryptography of Web Push: message encryption (RFC 8291) and VAPID (RFC 8292).
 #pragma once
 
-#include "nodes/security/identity_key.hpp"
+#include "touchline/signing.hpp"
 
 #include <cstddef>
 #include <optional>
@@ -24,9 +24,9 @@ std::optional<std::string> encrypt_push(std::string_view content, const std::str
                                         std::string_view secret);
 
 /// The server's public key, as Base64 for URLs. It is derived from the cluster's key.
-std::string vapid_public_key(const identity_key& key);
+std::string vapid_public_key(const signing_key& key);
 
 /// The header Authorization for a JSON object of claims. Nothing if OpenSSL fails.
-std::optional<std::string> vapid_authorization(const identity_key& key, std::string_view claims);
+std::optional<std::string> vapid_authorization(const signing_key& key, std::string_view claims);
 
 } // namespace touchline::nodes

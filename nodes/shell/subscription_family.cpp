@@ -17,7 +17,7 @@ namespace {
 tl::expected<WantedFeeds, std::string> feeds_to_list(session& with, const invocation& how) {
   WantedFeeds one;
   if (how.has("--tenant")) {
-    one.add_feeds(actors::feed_key(how.value("--tenant")));
+    one.add_feeds(feed_key(how.value("--tenant")));
     return one;
   }
   const std::string address{actors::wanted_feeds_address};
@@ -67,7 +67,7 @@ tl::expected<report, std::string> list_subscriptions(session& with, const invoca
     if (!end)
       return tl::unexpected{with.explain(end.error())};
     for (const auto& x : list->subscriptions())
-      add_subscription_row(out, actors::tenant_of_feed(feed), x, *end);
+      add_subscription_row(out, tenant_of_feed(feed), x, *end);
     if (end->is_full)
       out.after += fmt::format("The feed {} has reached its limit of {} entities. Its "
                                "subscriptions miss the events of new ones.\n",
@@ -83,7 +83,7 @@ std::string ask_to_unsubscribe(const invocation& how) {
 tl::expected<report, std::string> delete_subscription(session& with, const invocation& how) {
   constexpr size_t id_bytes = 16;
   auto order = std::make_shared<SubscriptionDelete>();
-  order->set_feed(actors::feed_key(how.value("--tenant")));
+  order->set_feed(feed_key(how.value("--tenant")));
   order->set_name(how.argument(0));
   const auto reply = with.send(random_hex(id_bytes), std::move(order),
                                *catalogue_data::find(number_of<SubscriptionDelete>));

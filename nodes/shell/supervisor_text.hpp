@@ -2,7 +2,7 @@
 #pragma once
 
 #include "nodes/cluster/cluster.pb.h"
-#include "nodes/reports/text_table.hpp"
+#include "text/text_table.hpp"
 
 #include <string>
 

@@ -108,7 +108,7 @@ tl::expected<void, refusal> feed_collector::scan() {
   std::vector<std::string> tenants;
   for (const auto& [key, feed] : feeds_)
     if (feed.needs_scan)
-      tenants.push_back(actors::tenant_of_feed(key));
+      tenants.push_back(tenant_of_feed(key));
   if (tenants.size() > max_separate_scans || std::ranges::count(tenants, "") > 0)
     return scan_tenant({});
   for (const auto& tenant : tenants)
@@ -126,7 +126,7 @@ tl::expected<void, refusal> feed_collector::scan_tenant(const std::string& tenan
   for (const auto& end : *ends)
     assign(end, additions);
   for (auto& [key, feed] : feeds_) {
-    if (!feed.needs_scan || (!tenant.empty() && key != actors::feed_key(tenant)))
+    if (!feed.needs_scan || (!tenant.empty() && key != feed_key(tenant)))
       continue;
     const auto reply = extend(key, additions[key]);
     if (!reply)
@@ -193,12 +193,12 @@ void feed_collector::assign(const StreamEnd& end, feed_additions& out) const {
       add(key);
     return;
   }
-  add(actors::feed_key({}));
+  add(feed_key({}));
   const auto tenant = kind_of(end.address()) == actors::replacements::kind
                         ? actors::tenant_of_replacements(end.address())
                         : policy().tenant_of(end.address());
   if (!tenant.empty())
-    add(actors::feed_key(tenant));
+    add(feed_key(tenant));
 }
 
 tl::expected<FeedExtended, refusal> feed_collector::extend(const std::string& feed,
@@ -234,7 +234,7 @@ tl::expected<void, refusal> feed_collector::read_lists() {
 /// that stays for as long as its tenant does.
 tl::expected<bool, refusal> feed_collector::is_orphan(const std::string& feed,
                                                       const Subscription& subscription) {
-  const auto tenant = actors::tenant_of_feed(feed);
+  const auto tenant = tenant_of_feed(feed);
   if (subscription.has_webhook() && tenant.empty())
     return false;
   if (subscription.has_webhook())

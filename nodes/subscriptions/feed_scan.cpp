@@ -118,7 +118,7 @@ tl::expected<FeedExtended, refusal> extend_feed(actors::client& client, const st
 tl::expected<FeedExtended, refusal> update_feed(league_access& access, actors::client& client,
                                                 const std::string& tenant) {
   return scan_streams(access, tenant).and_then([&](const std::vector<StreamEnd>& ends) {
-    return extend_feed(client, actors::feed_key(tenant), ends);
+    return extend_feed(client, feed_key(tenant), ends);
   });
 }
 

@@ -34,7 +34,7 @@ storage::result<shown_positions> shown_positions::read(const storage::store& fro
     return tl::unexpected{base.error()};
   if (*base == 0)
     return shown_positions{};
-  return read_replacement(from, actors::tenant_of_feed(feed)).map([&](const Replacement& last) {
+  return read_replacement(from, tenant_of_feed(feed)).map([&](const Replacement& last) {
     shown_positions out;
     out.spans_.assign(last.spans().begin(), last.spans().end());
     if (out.spans_.empty())

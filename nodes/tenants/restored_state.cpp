@@ -36,7 +36,7 @@ amendment_list amendments_of_feeds(const storage::store& from, const restore_cir
   const auto last_base = read_position_base(from);
   if (!addresses || !last_base)
     return tl::unexpected{addresses ? last_base.error().text + '.' : addresses.error()};
-  std::set feeds{actors::feed_key({})};
+  std::set feeds{feed_key({})};
   for (const auto& address : *addresses)
     feeds.insert(address.substr(prefix.size()));
   std::vector<restore_amendment> out;
@@ -44,7 +44,7 @@ amendment_list amendments_of_feeds(const storage::store& from, const restore_cir
     auto end = read_feed_end(from, feed);
     if (!end)
       return tl::unexpected{end.error().text + '.'};
-    const auto tenant = actors::tenant_of_feed(feed);
+    const auto tenant = tenant_of_feed(feed);
     Replacement change;
     change.set_position_base(next_position_base(*last_base, how.now_ms));
     end->positions.add_restore(end->length, change.position_base());

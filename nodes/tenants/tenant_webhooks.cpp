@@ -27,8 +27,7 @@ Subscription restarted_webhook(Subscription hook, uint64_t position) {
 
 std::string tenant_of_subscriptions(std::string_view address) {
   constexpr auto kind = actors::subscription_list::kind;
-  return kind_of(address) == kind ? actors::tenant_of_feed(address.substr(kind.size() + 1))
-                                  : std::string{};
+  return kind_of(address) == kind ? tenant_of_feed(address.substr(kind.size() + 1)) : std::string{};
 }
 
 tl::expected<tenant_webhooks, std::string> read_tenant_webhooks(
@@ -36,7 +35,7 @@ tl::expected<tenant_webhooks, std::string> read_tenant_webhooks(
   tenant_webhooks out;
   for (const auto& tenant : tenants) {
     const auto address
-      = std::string{actors::subscription_list::kind}.append("/").append(actors::feed_key(tenant));
+      = std::string{actors::subscription_list::kind}.append("/").append(feed_key(tenant));
     if (from.last_position(address) == 0U)
       continue;
     const auto all = read_state_of<Subscriptions>(from, address);
@@ -57,7 +56,7 @@ tenant_outcome add_tenant_webhooks(league_access& access, actors::client& client
       return tl::unexpected{feed.error()};
     for (const auto& hook : list) {
       SubscriptionCreate order;
-      order.set_feed(actors::feed_key(tenant));
+      order.set_feed(feed_key(tenant));
       *order.mutable_subscription() = restarted_webhook(hook, feed->length());
       const auto done = client.ask(std::move(order));
       if (!done && done.error().code != CONFLICT)

@@ -74,9 +74,8 @@ std::set<std::string> refereed_teams(const AccountMatches::Competition& x,
 
 class account_match_reader {
 public:
-  account_match_reader(nodes::league_access& access, const Grant& who,
-                       const AccountMatchesRequest& asked, const publication_lookup& published,
-                       int64_t now_ms)
+  account_match_reader(entity_access& access, const Grant& who, const AccountMatchesRequest& asked,
+                       const publication_lookup& published, int64_t now_ms)
     : reads_{access},
       who_{who},
       asked_{asked},
@@ -305,7 +304,7 @@ bool is_open_or_recent(const FixtureList& list, const Fixture& match, const std:
          && (match.has_score() ? match.date() >= since : is_open(match) && !list.complete());
 }
 
-tl::expected<AccountMatches, refusal> read_account_matches(nodes::league_access& access,
+tl::expected<AccountMatches, refusal> read_account_matches(entity_access& access,
                                                            view_reader& views, const Grant& who,
                                                            const AccountMatchesRequest& asked,
                                                            const publication_lookup& published,

@@ -3,7 +3,7 @@
 
 #include "messages/league/matches/account_matches.hpp"
 #include "messages/league/privacy/publication.hpp"
-#include "nodes/access/league_access.hpp"
+#include "touchline/entity_access.hpp"
 #include "touchline/view.hpp"
 
 #include <tl/expected.hpp>
@@ -22,7 +22,7 @@ inline constexpr int referee_squad_days = 28;
 
 /// Each part is checked and filtered as if `who` had sent its read message, except that a referee
 /// sees all players of their own matches. Blocks.
-tl::expected<AccountMatches, refusal> read_account_matches(nodes::league_access& access,
+tl::expected<AccountMatches, refusal> read_account_matches(entity_access& access,
                                                            view_reader& views, const Grant& who,
                                                            const AccountMatchesRequest& asked,
                                                            const publication_lookup& published,

@@ -5,6 +5,8 @@
 #include "nodes/cluster/cluster_node.hpp"
 #include "nodes/cluster/health/problem_board.hpp"
 #include "nodes/cluster/health/troubles.hpp"
+#include "nodes/command_line/serving/server_observer.hpp"
+#include "nodes/configuration/configuration.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
 #include "server/alerts/alert_email.hpp"
 #include "server/alerts/alert_file.hpp"

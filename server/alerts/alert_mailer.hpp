@@ -1,11 +1,13 @@
 // Emails the operator about a server's problems, without using its store or trusting its clock.
 #pragma once
 
-#include "nodes/command_line/serving/server_observer.hpp"
-#include "nodes/configuration/configuration.hpp"
-
 #include <cstdint>
 #include <memory>
+
+namespace touchline::nodes {
+struct configuration;
+class server_observer;
+} // namespace touchline::nodes
 
 namespace touchline::operator_alerts {
 

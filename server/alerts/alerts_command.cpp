@@ -1,7 +1,9 @@
+#include "server/alerts/alerts_command.hpp"
+
 #include "actors/runtime/time/clock.hpp"
+#include "nodes/command_line/command_line.hpp"
 #include "nodes/command_line/setup/installed_file.hpp"
 #include "server/alerts/alert_email.hpp"
-#include "server/program/league_command_line.hpp"
 #include "server/shared/email/smtp_connection.hpp"
 #include "server/shared/settings/league_settings.hpp"
 

@@ -5,6 +5,7 @@
 #include "messages/league/administration/sign_up.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/access/tenant_deletion.hpp"
+#include "nodes/command_line/serving/background_tasks.hpp"
 #include "nodes/erasure/node_purge.hpp"
 #include "server/deletion/unused_league.hpp"
 #include "touchline/entity_access.hpp"
@@ -17,9 +18,7 @@ namespace touchline::server {
 
 namespace {
 
-constexpr int64_t deletion_command_timeout_ms = 5'000;
-
-tl::expected<League, refusal> league_described(actors::client& client, const std::string& pyramid) {
+tl::expected<League, refusal> league_described(entity_client& client, const std::string& pyramid) {
   PyramidDescribe question;
   question.set_pyramid(pyramid);
   return client.ask(std::move(question));
@@ -27,7 +26,7 @@ tl::expected<League, refusal> league_described(actors::client& client, const std
 
 /// The league's key, and those of the leagues that say they have joined it. None if it has joined
 /// another league itself, whose divisions would go with it.
-tl::expected<std::vector<std::string>, refusal> keys_to_delete(actors::client& client,
+tl::expected<std::vector<std::string>, refusal> keys_to_delete(entity_client& client,
                                                                const std::string& pyramid) {
   const auto league = league_described(client, pyramid);
   if (!league)
@@ -45,7 +44,7 @@ tl::expected<std::vector<std::string>, refusal> keys_to_delete(actors::client& c
   return keys;
 }
 
-tl::expected<LeagueDeletion, refusal> end_grace_period(actors::client& client,
+tl::expected<LeagueDeletion, refusal> end_grace_period(entity_client& client,
                                                        const std::string& pyramid) {
   const auto keys = keys_to_delete(client, pyramid);
   if (!keys)
@@ -54,7 +53,7 @@ tl::expected<LeagueDeletion, refusal> end_grace_period(actors::client& client,
     spdlog::warn("cancelling the deletion of {}, because it has joined another league", pyramid);
     DeletionCancel cancel;
     cancel.set_pyramid(pyramid);
-    return client.ask(std::move(cancel));
+    return client.ask(std::move(cancel)).map([](const auto&) { return LeagueDeletion{}; });
   }
   DeletionAdvance advance;
   advance.set_pyramid(pyramid);
@@ -79,7 +78,7 @@ tl::expected<void, refusal> do_stage(const LeagueDeletion& request, nodes::leagu
 }
 
 tl::expected<bool, refusal> is_used_or_suspended(const nodes::league_access& access,
-                                                 actors::client& client,
+                                                 entity_client& client,
                                                  const std::string& pyramid) {
   return is_league_suspended(client, pyramid).and_then([&](bool is_suspended) {
     return is_suspended ? true : is_league_used(access, client, pyramid);
@@ -89,7 +88,7 @@ tl::expected<bool, refusal> is_used_or_suspended(const nodes::league_access& acc
 /// Takes an expired league as far as ERASING_DATA, or ends its deletion because it has been used.
 tl::expected<LeagueDeletion, refusal> advance_expiry(tl::expected<LeagueDeletion, refusal> request,
                                                      nodes::league_access& access,
-                                                     actors::client& client,
+                                                     entity_client& client,
                                                      const std::string& pyramid) {
   while (request && request->only_if_unused() && request->stage() != ERASING_DATA) {
     const auto is_used = request->stage() == GRACE_PERIOD
@@ -111,8 +110,7 @@ tl::expected<LeagueDeletion, refusal> advance_expiry(tl::expected<LeagueDeletion
 }
 
 /// Makes room for other sign-ups. During an upgrade from 0.3.0, no league has signed up.
-tl::expected<void, refusal> release_sign_ups(const LeagueDeletion& request,
-                                             actors::client& client) {
+tl::expected<void, refusal> release_sign_ups(const LeagueDeletion& request, entity_client& client) {
   for (const auto& key : request.keys()) {
     SignUpRelease release;
     release.set_pyramid(key);
@@ -125,18 +123,16 @@ tl::expected<void, refusal> release_sign_ups(const LeagueDeletion& request,
 
 } // namespace
 
-tl::expected<bool, refusal> run_deletion(const nodes::task_host& host, const std::string& pyramid,
+tl::expected<bool, refusal> run_deletion(const effect_host& host, const std::string& pyramid,
                                          const std::function<bool()>& stop) {
-  actors::client client{host.system,
-                        host.runtime.routes(),
-                        host.runtime.time(),
-                        {.deadline_ms = deletion_command_timeout_ms}};
+  const auto sender = host.client();
+  auto& client = *sender;
   DeletionGet question;
   question.set_pyramid(pyramid);
   auto request = client.ask(std::move(question));
   if (!request)
     return tl::unexpected{std::move(request.error())};
-  const auto now = host.runtime.time().read();
+  const auto now = host.time();
   if (actors::is_deletion_misdated(*request, now.latest_ms())) {
     spdlog::warn("a wrong clock dated the deletion of {}, so its grace period starts again",
                  pyramid);
@@ -145,9 +141,9 @@ tl::expected<bool, refusal> run_deletion(const nodes::task_host& host, const std
   if (!actors::is_deletion_due(*request, now.earliest_ms()))
     return false;
   // Checked first, so that the request can still be cancelled.
-  if (!host.runtime.routes().uses_archive())
+  if (!host.node().runtime.routes().uses_archive())
     return tl::unexpected{needs_finished_upgrade("deletion")};
-  const auto access = host.connect(stop);
+  const auto access = host.node().connect(stop);
   if (!access)
     return tl::unexpected{access.error()};
   spdlog::info("deleting the league {}", pyramid);

@@ -2,7 +2,7 @@
 // another node can take over at any point.
 #pragma once
 
-#include "nodes/command_line/serving/background_tasks.hpp"
+#include "server/shared/effects/effect_host.hpp"
 
 #include <functional>
 #include <string>
@@ -10,7 +10,7 @@
 namespace touchline::server {
 
 /// Deletes a league if its grace period is over. Returns whether it completed the deletion.
-tl::expected<bool, refusal> run_deletion(const nodes::task_host& host, const std::string& pyramid,
+tl::expected<bool, refusal> run_deletion(const effect_host& host, const std::string& pyramid,
                                          const std::function<bool()>& stop);
 
 } // namespace touchline::server

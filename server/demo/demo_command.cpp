@@ -1,6 +1,7 @@
 #include "server/demo/demo_command.hpp"
 
 #include "nodes/access/embedded_access.hpp"
+#include "nodes/command_line/command_line.hpp"
 #include "nodes/command_line/serving/end_signals.hpp"
 #include "nodes/command_line/serving/node_tasks.hpp"
 #include "nodes/front/front.hpp"

@@ -1,10 +1,10 @@
 // touchline demo: serves a made-up league from a temporary directory.
 #pragma once
 
-#include "nodes/command_line/command_line.hpp"
+#include "server/shared/terminal/command_setup.hpp"
 
 namespace touchline::server {
 
-void add_demo_command(CLI::App& app, nodes::chosen_command& chosen);
+void add_demo_command(CLI::App& app, command_action& chosen);
 
 } // namespace touchline::server

@@ -1,12 +1,14 @@
 // A made-up Sunday league in the middle of its season, for looking around.
 #pragma once
 
-#include "nodes/access/league_access.hpp"
-#include "nodes/security/identity_key.hpp"
-
 #include <tl/expected.hpp>
 
 #include <chrono>
+
+namespace touchline::nodes {
+class identity_key;
+class league_access;
+} // namespace touchline::nodes
 
 namespace touchline::demo {
 

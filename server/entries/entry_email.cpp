@@ -82,18 +82,14 @@ tl::expected<void, refusal> send_entry_email(const direct_mailer& mailer,
   const auto& entry = request.details();
   const auto& host = mailer.host;
   // An erased applicant has no address.
-  if (entry.applicant().mail().empty()
-      || host.runtime.time().read().earliest_ms() >= request.expires_ms())
+  if (entry.applicant().mail().empty() || host.time().earliest_ms() >= request.expires_ms())
     return {};
   const auto key = host.key();
   if (!key)
-    return try_again("This node has not received the cluster's signing key yet.");
-  constexpr int64_t timeout_ms = 5'000;
-  actors::client client{
-    host.system, host.runtime.routes(), host.runtime.time(), {.deadline_ms = timeout_ms}};
+    return tl::unexpected{key.error()};
   PyramidDescribe question;
   question.set_pyramid(entry.pyramid());
-  const auto described = client.ask(std::move(question));
+  const auto described = host.client()->ask(std::move(question));
   if (!described && described.error().code != NOT_FOUND)
     return try_again(described.error().text);
   const auto settings = described ? described->settings() : LeagueSettings{};

@@ -15,7 +15,7 @@ namespace touchline::server {
 namespace {
 
 /// The view can lack an application that is being confirmed, so this asks the application itself.
-bool is_erased_or_deleted(actors::client& client, const std::string& pyramid,
+bool is_erased_or_deleted(entity_client& client, const std::string& pyramid,
                           const std::string& application) {
   EntryGet question;
   question.set_pyramid(pyramid);
@@ -42,7 +42,7 @@ std::vector<EntryPlace> places_without_applicant(view_reader& views, const std::
 
 } // namespace
 
-void end_erased_applications(actors::client& client, view_reader& views,
+void end_erased_applications(entity_client& client, view_reader& views,
                              const std::string& pyramid) {
   const auto send = [&client](auto message) { return client.ask(std::move(message)).has_value(); };
   for (const auto& place : places_without_applicant(views, pyramid)) {

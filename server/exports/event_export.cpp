@@ -13,6 +13,7 @@
 #include "nodes/access/league_event.hpp"
 #include "nodes/access/open_access.hpp"
 #include "nodes/cluster/admin/operator_questions.hpp"
+#include "nodes/command_line/commands.hpp"
 #include "nodes/command_line/serving/end_signals.hpp"
 #include "nodes/configuration/whole_file.hpp"
 #include "nodes/records/stored_state.hpp"

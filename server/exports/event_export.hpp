@@ -1,7 +1,7 @@
 // Events of old seasons, in a file: for questions that nobody had when they were played.
 #pragma once
 
-#include "nodes/command_line/commands.hpp"
+#include "server/shared/terminal/command_setup.hpp"
 
 #include <string>
 #include <vector>

@@ -1,6 +1,7 @@
-// export.
+#include "server/exports/export_command_line.hpp"
+
+#include "nodes/command_line/command_line.hpp"
 #include "server/exports/event_export.hpp"
-#include "server/program/league_command_line.hpp"
 
 #include <memory>
 

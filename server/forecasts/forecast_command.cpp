@@ -105,7 +105,7 @@ int print_cup_outlook(const outlook_request& request, const forecast_material& m
     format_cup_forecast(forecast_stored_cup(asked, material, count), format));
 }
 
-int print_outlook(const outlook_request& request, const league_arguments& args) {
+int print_outlook(const outlook_request& request, const reading_arguments& args) {
   std::error_code failed;
   const auto is_league = request.what.size() == 2
                          && !std::filesystem::exists(request.what.front(), failed)
@@ -137,7 +137,7 @@ int print_outlook(const outlook_request& request, const league_arguments& args) 
                                                 : format_forecast(about, *found, options->format));
 }
 
-std::shared_ptr<outlook_request> add_outlook(CLI::App& command, league_arguments& args) {
+std::shared_ptr<outlook_request> add_outlook(CLI::App& command, reading_arguments& args) {
   auto request = std::make_shared<outlook_request>();
   command.add_option("WHAT", request->what,
                      "Season files (the newest season is forecast), or the keys of a stored "
@@ -164,7 +164,7 @@ std::shared_ptr<outlook_request> add_outlook(CLI::App& command, league_arguments
   return request;
 }
 
-int run_outlook(const outlook_request& request, league_arguments& args) {
+int run_outlook(const outlook_request& request, reading_arguments& args) {
   if (request.what.empty()) {
     constexpr int wrong_usage = 2;
     nodes::fail("Give a season file, or the keys of a division and a season.");
@@ -173,7 +173,7 @@ int run_outlook(const outlook_request& request, league_arguments& args) {
   return parse_deductions(args) ? print_outlook(request, args) : 1;
 }
 
-void add_matches(CLI::App& forecast, league_arguments& args, nodes::chosen_command& chosen) {
+void add_matches(CLI::App& forecast, reading_arguments& args, nodes::chosen_command& chosen) {
   auto* matches
     = forecast.add_subcommand("matches", "Forecast upcoming matches and show what is at stake");
   auto request = add_outlook(*matches, args);
@@ -189,7 +189,7 @@ void add_matches(CLI::App& forecast, league_arguments& args, nodes::chosen_comma
 
 // -- how good forecasts were ----------------------------------------------------------------------
 
-int evaluate_files(const std::vector<std::string>& files, const league_arguments& args) {
+int evaluate_files(const std::vector<std::string>& files, const reading_arguments& args) {
   auto read = read_all(files, args.choice.reading);
   if (!read)
     return nodes::fail(read.error());
@@ -207,7 +207,7 @@ int evaluate_files(const std::vector<std::string>& files, const league_arguments
     format_evaluation(found, args.format == "json" ? output_format::json : output_format::text));
 }
 
-void add_evaluate(CLI::App& forecast, league_arguments& args, nodes::chosen_command& chosen) {
+void add_evaluate(CLI::App& forecast, reading_arguments& args, nodes::chosen_command& chosen) {
   auto files = std::make_shared<std::vector<std::string>>();
   auto* evaluate
     = forecast.add_subcommand("evaluate", "Measure the accuracy of forecasts against past seasons");
@@ -223,7 +223,7 @@ void add_evaluate(CLI::App& forecast, league_arguments& args, nodes::chosen_comm
 
 } // namespace
 
-void add_forecast_commands(CLI::App& app, league_arguments& args, nodes::chosen_command& chosen) {
+void add_forecast_commands(CLI::App& app, reading_arguments& args, nodes::chosen_command& chosen) {
   auto* forecast = app.add_subcommand(
     "forecast", "Forecast a division's final positions, or who will win a cup");
   auto request = add_outlook(*forecast, args);

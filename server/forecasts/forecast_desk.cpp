@@ -1,14 +1,29 @@
 #include "server/forecasts/forecast_desk.hpp"
 
+#include "actors/runtime/client.hpp"
+#include "actors/runtime/recent_table.hpp"
 #include "messages/runtime/codec.hpp"
+#include "nodes/cluster/side_read_worker.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
 #include "server/forecasts/cup_forecast.hpp"
 #include "server/forecasts/forecast_answer.hpp"
+#include "server/forecasts/forecast_material.hpp"
+#include "server/forecasts/forecast_queue.hpp"
 #include "server/forecasts/league_material.hpp"
+#include "storage/store.hpp"
 
 #include <spdlog/spdlog.h>
 
+#include <atomic>
+#include <chrono>
+#include <condition_variable>
 #include <exception>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <thread>
 #include <utility>
 
 namespace touchline::server {
@@ -72,6 +87,64 @@ actors::side_result make_answer(const actors::side_read& read, const forecast_ma
 }
 
 } // namespace
+
+/// It has no thread and no connection before the first question.
+class forecast_desk final : public nodes::side_read_worker {
+public:
+  forecast_desk(caf::actor_system& system, nodes::whole_store_opener open_store);
+  forecast_desk(const forecast_desk&) = delete;
+  forecast_desk& operator=(const forecast_desk&) = delete;
+  ~forecast_desk() override;
+
+  /// OVERLOADED when too many wait.
+  void take(actors::side_read read) override;
+
+  /// Ends the thread. What waits, and what comes later, is refused with UNAVAILABLE.
+  void close() override;
+
+private:
+  using turn = forecast_queue<actors::side_read>::turn;
+
+  /// Of a league and of its season.
+  using season_keys = std::pair<std::string, std::string>;
+
+  /// What a season was last read as.
+  struct season_read {
+    season_keys keys;
+    /// It is new enough for who had come by then.
+    std::uint64_t arrivals = 0;
+    forecast_material material;
+  };
+
+  struct kept_answer {
+    std::uint64_t content = 0;
+    std::string bytes;
+  };
+
+  void run();
+  actors::side_result answer_to(const turn& asked, std::uint64_t arrivals);
+  tl::expected<forecast_material, refusal> read_season(const season_keys& keys,
+                                                       const actors::router& routes);
+  void show_metrics() const;
+
+  caf::actor_system& system_;
+  nodes::whole_store_opener open_store_;
+
+  std::mutex mutex_;
+  std::condition_variable came_;
+  forecast_queue<actors::side_read> waiting_;
+  std::uint64_t refused_ = 0;
+  std::uint64_t made_ = 0;
+  std::atomic<bool> ending_ = false;
+  /// Of the question whose turn it is.
+  std::atomic<std::chrono::steady_clock::time_point> give_up_at_;
+  std::thread thread_;
+
+  // The thread's own.
+  std::shared_ptr<const storage::store> store_;
+  std::optional<season_read> last_;
+  actors::recent_table<kept_answer> kept_{max_kept_forecasts};
+};
 
 forecast_desk::forecast_desk(caf::actor_system& system, nodes::whole_store_opener open_store)
   : system_{system},
@@ -194,6 +267,19 @@ void forecast_desk::show_metrics() const {
   nodes::show_total(system_, "forecasts", "Forecasts calculated, excluding cached replies.", made_);
   nodes::show_total(system_, "refused-forecasts",
                     "Forecast requests rejected because the queue was full or too slow.", refused_);
+}
+
+/// Gives each node a `forecast_desk`.
+class forecast_factory final : public nodes::side_read_factory {
+public:
+  std::unique_ptr<nodes::side_read_worker> start(
+    caf::actor_system& system, const nodes::whole_store_opener& open_store) const override {
+    return std::make_unique<forecast_desk>(system, open_store);
+  }
+};
+
+void add_forecasts(application& app) {
+  app.extend<nodes::side_read_factory>(std::make_shared<forecast_factory>());
 }
 
 } // namespace touchline::server

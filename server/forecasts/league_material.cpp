@@ -1,10 +1,12 @@
 #include "server/forecasts/league_material.hpp"
 
+#include "actors/runtime/client.hpp"
 #include "actors/runtime/partitions/storage_refusal.hpp"
 #include "messages/league/administration/leagues.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/league/site/site.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "storage/store.hpp"
 
 #include <algorithm>
 #include <map>

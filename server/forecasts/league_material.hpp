@@ -1,15 +1,21 @@
 // What a league knows for a forecast of one of its seasons.
 #pragma once
 
-#include "actors/runtime/client.hpp"
 #include "messages/runtime/error.hpp"
 #include "server/forecasts/forecast_material.hpp"
-#include "storage/store.hpp"
 
 #include <tl/expected.hpp>
 
 #include <functional>
 #include <string>
+
+namespace touchline::actors {
+class client;
+} // namespace touchline::actors
+
+namespace touchline::storage {
+class store;
+} // namespace touchline::storage
 
 namespace touchline::server {
 

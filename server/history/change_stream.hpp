@@ -118,7 +118,7 @@ public:
   using change_stream::change_stream;
 
   void take(const Record& record) final {
-    for (const auto& event : nodes::events_in<Event>(record)) {
+    for (const auto& event : events_in<Event>(record)) {
       begin_event(record);
       take_event(event);
     }

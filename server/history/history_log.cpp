@@ -48,8 +48,8 @@ uint64_t history_log::last_position(const std::string& address) {
   return at->second;
 }
 
-std::shared_ptr<const nodes::stream_fold> history_log::open(const std::string& address,
-                                                            maker make_stream) {
+std::shared_ptr<const stream_fold> history_log::open(const std::string& address,
+                                                     maker make_stream) {
   if (pinned_)
     if (const auto known = pinned_->find(address); known != pinned_->end())
       return known->second;

@@ -60,7 +60,7 @@ public:
   std::shared_ptr<const history_names> league_names;
 
 private:
-  using maker = std::shared_ptr<nodes::stream_fold> (*)(const std::string& address);
+  using maker = std::shared_ptr<stream_fold> (*)(const std::string& address);
 
   struct source {
     std::string address;
@@ -75,11 +75,11 @@ private:
   };
 
   template <class Stream>
-  static std::shared_ptr<nodes::stream_fold> make(const std::string& address) {
+  static std::shared_ptr<stream_fold> make(const std::string& address) {
     return std::make_shared<Stream>(address);
   }
 
-  std::shared_ptr<const nodes::stream_fold> open(const std::string& address, maker make_stream);
+  std::shared_ptr<const stream_fold> open(const std::string& address, maker make_stream);
   std::vector<std::string> addresses(const std::string& prefix);
   uint64_t last_position(const std::string& address);
   bool is_wanted(const entry_group& group) const;
@@ -94,7 +94,7 @@ private:
   /// By id. It has one more than the page if there are more.
   std::map<std::string, candidate> kept_;
   /// The streams that `finish` has opened, in case the cache is too small for them.
-  std::optional<std::unordered_map<std::string, std::shared_ptr<const nodes::stream_fold>>> pinned_;
+  std::optional<std::unordered_map<std::string, std::shared_ptr<const stream_fold>>> pinned_;
   std::optional<storage::storage_error> failure_;
 };
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "actors/runtime/recent_table.hpp"
-#include "nodes/records/stream_folds.hpp"
 #include "server/history/entry_index.hpp"
+#include "server/shared/reads/stream_folds.hpp"
 #include "storage/store.hpp"
 
 #include <cstddef>
@@ -75,11 +75,11 @@ public:
   storage::result<history_page> read(const history_query& query);
 
   const storage::store& store() const { return from_; }
-  const nodes::stream_folds& cache() const { return folds_; }
+  const stream_folds& cache() const { return folds_; }
 
 private:
   const storage::store& from_;
-  nodes::stream_folds folds_;
+  stream_folds folds_;
   actors::recent_table<stream_summary> summaries_{max_history_summaries};
 
   friend class history_log;

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "messages/runtime/catalogue.hpp"
-#include "nodes/records/stream_folds.hpp"
 #include "server/history/entry_index.hpp"
 #include "server/history/undo_tracker.hpp"
+#include "server/shared/reads/stream_folds.hpp"
 
 #include <cstdint>
 #include <string>
@@ -14,7 +14,7 @@ namespace touchline::server {
 
 class history_log;
 
-class history_stream : public nodes::stream_fold {
+class history_stream : public stream_fold {
 public:
   /// `address` is KIND/OWNER or KIND/OWNER/KEY.
   explicit history_stream(const std::string& address);

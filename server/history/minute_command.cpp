@@ -1,9 +1,9 @@
-// history LEAGUE: the minute book of a season.
+#include "server/history/minute_command.hpp"
+
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "server/history/minute_book.hpp"
-#include "server/program/league_families.hpp"
 #include "server/shared/terminal/league_names.hpp"
 
 #include <algorithm>

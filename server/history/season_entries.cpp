@@ -85,7 +85,7 @@ bool is_worth_listing(const history_entry& entry) {
 }
 
 /// Scorers are in the statistics' records alone.
-class scorers_stream final : public nodes::stream_fold {
+class scorers_stream final : public stream_fold {
 public:
   using goals = google::protobuf::RepeatedPtrField<Goal>;
 
@@ -100,7 +100,7 @@ public:
   }
 
   void take(const Record& record) override {
-    for (const auto& event : nodes::events_in<actors::StatsManagerEvent>(record))
+    for (const auto& event : events_in<actors::StatsManagerEvent>(record))
       if (const auto& scored = event.scored(); event.has_scored()) {
         scorers_[{scored.fixture(), scored.revision()}] = scored.goals();
         bytes_ += scored.SpaceUsedLong();
@@ -122,7 +122,7 @@ public:
   using history_stream::history_stream;
 
   void take(const Record& record) override {
-    if (const auto events = nodes::events_in<actors::FixtureManagerEvent>(record); !events.empty())
+    if (const auto events = events_in<actors::FixtureManagerEvent>(record); !events.empty())
       take_events(record, events);
   }
 

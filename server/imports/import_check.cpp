@@ -20,7 +20,7 @@ bool is_season_stated(const imported_season& season) {
 constexpr size_t max_part_keys = 256;
 
 /// The keys that begin with `key`, as those of its groups and age groups do.
-tl::expected<std::set<std::string>, refusal> keys_of_parts(nodes::league_access& access,
+tl::expected<std::set<std::string>, refusal> keys_of_parts(entity_access& access,
                                                            const std::string& key) {
   const std::string kind = "fixture-manager/";
   if (const auto written = access.wait_for_kind(kind + key + "-*"); !written)
@@ -28,7 +28,7 @@ tl::expected<std::set<std::string>, refusal> keys_of_parts(nodes::league_access&
   std::set<std::string> out;
   const auto prefix = kind + key + '-';
   for (std::string after; out.size() < max_part_keys;) {
-    const auto found = access.store().addresses(prefix, after, 1);
+    const auto found = access.stored().addresses(prefix, after, 1);
     if (!found || found->empty())
       break;
     const auto competition = found->front().substr(0, found->front().find('/', kind.size()));
@@ -50,8 +50,7 @@ bool continues(const imported_season& season, stored_seasons& stored) {
 }
 
 /// Warns if a stated name makes a new division, although the file's own name leads to its matches.
-tl::expected<void, refusal> check_former_division(nodes::league_access& access,
-                                                  imported_season& season) {
+tl::expected<void, refusal> check_former_division(entity_access& access, imported_season& season) {
   const auto& key = season.file.former_key;
   stored_seasons stored{access, key};
   const auto is_continued = continues(season, stored);
@@ -68,7 +67,7 @@ tl::expected<void, refusal> check_former_division(nodes::league_access& access,
 
 /// Asks which part of a division is meant, because a week's file may have only one of the groups
 /// that an earlier file had.
-tl::expected<void, refusal> check_division_parts(nodes::league_access& access,
+tl::expected<void, refusal> check_division_parts(entity_access& access,
                                                  const imported_season& season,
                                                  const std::set<std::string>& keys,
                                                  league::interpretation& how) {
@@ -130,7 +129,7 @@ void add_row_remedy(league::finding& found, const league::file_grid& grid) {
 
 } // namespace
 
-tl::expected<void, refusal> check_new_divisions(nodes::league_access& access,
+tl::expected<void, refusal> check_new_divisions(entity_access& access,
                                                 std::span<imported_season> seasons,
                                                 const import_permission& check_permission,
                                                 league::interpretation& how) {

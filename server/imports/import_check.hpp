@@ -10,7 +10,7 @@
 namespace touchline::server {
 
 /// Warns or asks if a planned season would create a division, but seems to continue another.
-tl::expected<void, refusal> check_new_divisions(nodes::league_access& access,
+tl::expected<void, refusal> check_new_divisions(entity_access& access,
                                                 std::span<imported_season> seasons,
                                                 const import_permission& check_permission,
                                                 league::interpretation& how);
@@ -27,7 +27,7 @@ void check_season(imported_season& season, const stored_seasons& stored,
 
 /// Adds a note for each double booking, after an undo or if the import adds or moves matches. With
 /// `is_preview`, which is only for a division, they have not been added or moved yet. Blocks.
-void add_clash_notes(nodes::league_access& access, season_update& update, bool is_preview);
+void add_clash_notes(entity_access& access, season_update& update, bool is_preview);
 
 /// Warns of teams with two matches at once where `add_clash_notes` does not: in a replay, in the
 /// preview of a cup, and if both matches have been played.

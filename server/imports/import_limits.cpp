@@ -83,11 +83,11 @@ struct league_additions {
   std::map<std::string, std::vector<const season_update*>> seasons;
 };
 
-tl::expected<LeagueSize, refusal> read_league_size(nodes::league_access& access,
+tl::expected<LeagueSize, refusal> read_league_size(entity_access& access,
                                                    const std::string& pyramid) {
   LeagueSizeGet question;
   question.set_league(pyramid);
-  auto size = season_client{access}.read<LeagueSize>(question);
+  auto size = league_client(access)->ask(question);
   if (size || (size.error().code != UNSUPPORTED && size.error().code != FORBIDDEN))
     return size;
   return stored_league_size(access, question);
@@ -148,7 +148,7 @@ size_t count_missing(const key_set& wanted, const key_set& present) {
     std::ranges::count_if(wanted, [&present](const auto& x) { return !present.contains(x); }));
 }
 
-std::optional<refusal> check_additions(nodes::league_access& access, const std::string& pyramid,
+std::optional<refusal> check_additions(entity_access& access, const std::string& pyramid,
                                        const league_additions& added) {
   const auto size = read_league_size(access, pyramid);
   const auto teams
@@ -185,7 +185,7 @@ std::optional<refusal> check_additions(nodes::league_access& access, const std::
 
 } // namespace
 
-std::optional<refusal> check_season_limits(nodes::league_access& access, const season_update& plan,
+std::optional<refusal> check_season_limits(entity_access& access, const season_update& plan,
                                            const known_season& known) {
   if (!plan.report.questions.empty())
     return std::nullopt;
@@ -221,7 +221,7 @@ std::optional<refusal> check_season_limits(nodes::league_access& access, const s
   return wrong;
 }
 
-std::optional<refusal> check_league_limits(nodes::league_access& access,
+std::optional<refusal> check_league_limits(entity_access& access,
                                            std::span<const imported_season> seasons) {
   std::map<std::string, league_additions> leagues;
   for (const auto& season : seasons) {

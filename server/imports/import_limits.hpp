@@ -2,8 +2,8 @@
 // those of the entities that would refuse the commands.
 #pragma once
 
-#include "nodes/access/league_access.hpp"
 #include "server/imports/imported_season.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <optional>
 #include <span>
@@ -12,12 +12,12 @@ namespace touchline::server {
 
 /// The limits of one season: its teams, matches, points adjustments and alternative names, and the
 /// size of its commands. Its opening must also pass the fixture manager's other checks. Blocks.
-std::optional<refusal> check_season_limits(nodes::league_access& access, const season_update& plan,
+std::optional<refusal> check_season_limits(entity_access& access, const season_update& plan,
                                            const known_season& known);
 
 /// The limits that all seasons of a file count towards together: a league's divisions, cups and
 /// teams, and the teams that are registered in a division. No team may be in two divisions. Blocks.
-std::optional<refusal> check_league_limits(nodes::league_access& access,
+std::optional<refusal> check_league_limits(entity_access& access,
                                            std::span<const imported_season> seasons);
 
 } // namespace touchline::server

@@ -44,8 +44,7 @@ std::string take_free_key(const League& league, int number, std::vector<std::str
 } // namespace
 
 tl::expected<league_divisions, refusal> read_league_divisions(
-  nodes::league_access& access, const std::string& pyramid,
-  const import_permission& check_permission) {
+  entity_access& access, const std::string& pyramid, const import_permission& check_permission) {
   const auto league = read_league(access, pyramid);
   const auto teams = read_team_manager(access, pyramid);
   if (!league || !teams)

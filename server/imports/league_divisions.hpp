@@ -15,8 +15,7 @@ struct league_divisions {
 
 /// Blocks.
 tl::expected<league_divisions, refusal> read_league_divisions(
-  nodes::league_access& access, const std::string& pyramid,
-  const import_permission& check_permission);
+  entity_access& access, const std::string& pyramid, const import_permission& check_permission);
 
 /// Sends each competition without a key of its own to the one that has its name, or most of its
 /// teams. Asks about the others if the caller has named only the league.

@@ -4,8 +4,8 @@
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/team_manager/team_index.hpp"
 #include "actors/league/team_manager/team_manager.hpp"
-#include "nodes/records/stored_state.hpp"
 #include "server/shared/formats/schedule_phrases.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <set>
 
@@ -14,24 +14,24 @@ namespace touchline::server {
 namespace {
 
 template <class State>
-tl::expected<State, refusal> state_at(nodes::league_access& access, const std::string& address) {
+tl::expected<State, refusal> state_at(entity_access& access, const std::string& address) {
   if (const auto written = access.wait_for(address); !written)
     return tl::unexpected{written.error()};
-  if (const auto last = access.store().last_position(address); last && *last == 0)
+  if (const auto last = access.stored().last_position(address); last && *last == 0)
     return State{};
-  return nodes::read_state_of<State>(access.store(), address).map_error([](const auto&) {
+  return access.stored().state<State>(address).map_error([](const auto&) {
     return refusal{UNAVAILABLE, league_unreadable()};
   });
 }
 
 } // namespace
 
-tl::expected<actors::TeamManagerState, refusal> read_team_manager(nodes::league_access& access,
+tl::expected<actors::TeamManagerState, refusal> read_team_manager(entity_access& access,
                                                                   const std::string& pyramid) {
   return state_at<actors::TeamManagerState>(access, "team-manager/" + pyramid);
 }
 
-tl::expected<actors::FixtureManagerState, refusal> read_season_state(nodes::league_access& access,
+tl::expected<actors::FixtureManagerState, refusal> read_season_state(entity_access& access,
                                                                      const std::string& league,
                                                                      const std::string& season) {
   return state_at<actors::FixtureManagerState>(access, "fixture-manager/" + league + '/' + season)

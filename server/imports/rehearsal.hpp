@@ -3,15 +3,15 @@
 
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
 #include "actors/league/team_manager/team_manager.pb.h"
-#include "nodes/access/league_access.hpp"
 #include "server/imports/import_plan.hpp"
+#include "touchline/entity_access.hpp"
 
 namespace touchline::server {
 
 /// The state of a league's teams, and that of a season. Empty if there is none. Both block.
-tl::expected<actors::TeamManagerState, refusal> read_team_manager(nodes::league_access& access,
+tl::expected<actors::TeamManagerState, refusal> read_team_manager(entity_access& access,
                                                                   const std::string& pyramid);
-tl::expected<actors::FixtureManagerState, refusal> read_season_state(nodes::league_access& access,
+tl::expected<actors::FixtureManagerState, refusal> read_season_state(entity_access& access,
                                                                      const std::string& league,
                                                                      const std::string& season);
 

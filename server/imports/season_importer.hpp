@@ -3,9 +3,9 @@
 #pragma once
 
 #include "messages/runtime/header.hpp"
-#include "nodes/access/league_access.hpp"
 #include "server/imports/divisions/season_update.hpp"
 #include "server/imports/season_player.hpp"
+#include "server/shared/reads/season_client.hpp"
 
 #include <functional>
 #include <string>

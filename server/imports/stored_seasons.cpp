@@ -13,8 +13,8 @@
 
 namespace touchline::server {
 
-stored_seasons::stored_seasons(nodes::league_access& access, std::string league)
-  : store_{access.store()},
+stored_seasons::stored_seasons(entity_access& access, std::string league)
+  : store_{access.stored()},
     league_{std::move(league)},
     reads_{access} {
   if (auto written = access.wait_for_kind("fixture-manager/" + league_); !written)
@@ -87,7 +87,7 @@ std::vector<league::plain_match> stored_seasons::matches_of(const league::season
   return out;
 }
 
-tl::expected<bool, refusal> is_new_division(nodes::league_access& access, const std::string& key) {
+tl::expected<bool, refusal> is_new_division(entity_access& access, const std::string& key) {
   const stored_seasons stored{access, key};
   if (const auto& failure = stored.failure())
     return tl::unexpected{*failure};

@@ -16,7 +16,7 @@ inline constexpr size_t max_compared_seasons = 6;
 /// Reads one division or cup, and no other. After a failure, it appears to have no seasons.
 class stored_seasons {
 public:
-  stored_seasons(nodes::league_access& access, std::string league);
+  stored_seasons(entity_access& access, std::string league);
 
   const std::optional<refusal>& failure() const { return failure_ ? failure_ : reads_.failure(); }
 
@@ -39,7 +39,7 @@ public:
 private:
   bool exists(const std::string& season);
 
-  const storage::store& store_;
+  stored_entities store_;
   std::string league_;
   optional_reads reads_;
   /// The last has a season. Others may have been removed.
@@ -50,6 +50,6 @@ private:
 };
 
 /// Whether a division or cup has no seasons yet.
-tl::expected<bool, refusal> is_new_division(nodes::league_access& access, const std::string& key);
+tl::expected<bool, refusal> is_new_division(entity_access& access, const std::string& key);
 
 } // namespace touchline::server

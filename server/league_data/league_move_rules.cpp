@@ -15,6 +15,7 @@
 #include "nodes/records/stored_state.hpp"
 #include "nodes/tenants/tenant_locks.hpp"
 #include "server/history/audit/audit.hpp"
+#include "server/shared/reads/joined_tenants.hpp"
 #include "text/counted.hpp"
 
 #include <algorithm>
@@ -32,21 +33,6 @@ constexpr auto league_key_fields = std::to_array<std::string_view>(
 
 bool holds_league_key(const std::string& field) {
   return field.ends_with("_league") || std::ranges::count(league_key_fields, field) > 0;
-}
-
-/// The description is empty for a key without one.
-tl::expected<League, refusal> stored_description(const storage::store& from,
-                                                 const std::string& key) {
-  const auto address = "pyramid/" + key;
-  const auto last = from.last_position(address);
-  if (!last)
-    return refuse(UNAVAILABLE, last.error().text);
-  if (*last == 0)
-    return League{};
-  const auto state = nodes::read_state_of<actors::PyramidState>(from, address);
-  if (!state)
-    return refuse(UNAVAILABLE, state.error());
-  return actors::league_of(*state, key);
 }
 
 /// Visits the address and state of each entity of a kind.
@@ -147,28 +133,9 @@ public:
     });
   }
 
-  /// Two leagues are joined only if both say so. One that is not in the store is listed, so that
-  /// the caller fetches it.
   tl::expected<std::vector<std::string>, refusal> joined_tenants(
     const storage::store& from, const std::string& tenant) const override {
-    const auto own = stored_description(from, tenant);
-    if (!own)
-      return tl::unexpected{own.error()};
-    const auto main_key = own->joined_to().empty() ? tenant : own->joined_to();
-    const auto main = stored_description(from, main_key);
-    if (!main)
-      return tl::unexpected{main.error()};
-    if (main_key != tenant && main->pyramid().empty())
-      return std::vector{main_key, tenant};
-    std::vector keys{main_key};
-    for (const auto& key : actors::member_pyramids(*main)) {
-      const auto member = stored_description(from, key);
-      if (!member)
-        return tl::unexpected{member.error()};
-      if (member->pyramid().empty() || member->joined_to() == main_key)
-        keys.push_back(key);
-    }
-    return std::ranges::count(keys, tenant) > 0 ? keys : std::vector{tenant};
+    return server::joined_tenants(from, tenant);
   }
 
   std::optional<std::string> foreign_tenant(const google::protobuf::Message& content,

@@ -3,12 +3,12 @@
 #pragma once
 
 #include "messages/league/administration/mail.hpp"
-#include "nodes/security/identity_key.hpp"
 #include "server/mail/email_section.hpp"
 #include "server/mail/security_notice.hpp"
 #include "server/shared/email/league_news.hpp"
 #include "server/shared/email/letter.hpp"
 #include "server/shared/settings/mail_settings.hpp"
+#include "touchline/signing.hpp"
 
 #include <tl/expected.hpp>
 
@@ -27,8 +27,8 @@ using security_reader
 /// Writes emails; all that it is given outlives it.
 class letter_writer {
 public:
-  letter_writer(league_news& news, const nodes::identity_key& key,
-                const server::mail_settings& settings, security_reader read_change)
+  letter_writer(league_news& news, const signing_key& key, const server::mail_settings& settings,
+                security_reader read_change)
     : news_{news},
       key_{key},
       settings_{settings},
@@ -57,7 +57,7 @@ private:
                int64_t now_ms);
 
   league_news& news_;
-  const nodes::identity_key& key_;
+  const signing_key& key_;
   const server::mail_settings& settings_;
   security_reader read_change_;
 };

@@ -4,6 +4,7 @@
 #include "actors/league/league_hosting/league_hosting.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/access/league_access.hpp"
+#include "nodes/command_line/serving/background_tasks.hpp"
 #include "server/mail/letter_writer.hpp"
 #include "server/shared/email/smtp_connection.hpp"
 #include "touchline/effect.hpp"
@@ -43,17 +44,17 @@ enum class mail_allowance : uint8_t {
 
 class mail_turn {
 public:
-  mail_turn(const nodes::task_host& host, const server::mail_settings& settings,
-            const mail_metrics& metrics, const nodes::identity_key& key, const std::string& pyramid,
+  mail_turn(const server::effect_host& host, const server::mail_settings& settings,
+            const mail_metrics& metrics, const signing_key& key, const std::string& pyramid,
             std::stop_token stop)
     : host_{host},
       pyramid_{pyramid},
-      routes_{host.runtime.routes()},
+      routes_{host.node().runtime.routes()},
       settings_{settings},
       metrics_{metrics},
-      time_{host.runtime.time()},
+      time_{host.node().runtime.time()},
       stop_{std::move(stop)},
-      client_{host.system, routes_, time_, {.deadline_ms = mail_command_timeout_ms}},
+      client_{host.node().system, routes_, time_, {.deadline_ms = mail_command_timeout_ms}},
       news_{client_},
       writer_{news_, key, settings, [this](const MailLetter& x) { return read_change(x); }},
       server_{settings, [this] { return is_leader() && is_over(); }} {}
@@ -131,7 +132,7 @@ private:
   /// Few emails need the store, so it is opened for the first of them.
   tl::expected<security_change, std::string> read_change(const MailLetter& notice) {
     if (!cluster_) {
-      auto opened = host_.connect([stop = stop_] { return stop.stop_requested(); });
+      auto opened = host_.node().connect([stop = stop_] { return stop.stop_requested(); });
       if (!opened)
         return tl::unexpected{opened.error().text.text()};
       cluster_ = std::move(*opened);
@@ -226,7 +227,7 @@ private:
     }
   }
 
-  const nodes::task_host& host_;
+  const server::effect_host& host_;
   const std::string& pyramid_;
   const actors::router& routes_;
   const server::mail_settings& settings_;
@@ -244,14 +245,14 @@ private:
 
 } // namespace
 
-tl::expected<void, refusal> send_due_emails(const nodes::task_host& host,
+tl::expected<void, refusal> send_due_emails(const server::effect_host& host,
                                             const server::mail_settings& settings,
                                             const LeagueQuotas& quotas, const mail_metrics& metrics,
                                             const std::string& pyramid,
                                             const std::stop_token& stop) {
   const auto key = host.key();
   if (!key)
-    return try_again("This node has not received the cluster's signing key yet.");
+    return tl::unexpected{key.error()};
   return mail_turn{host, settings, metrics, *key, pyramid, stop}.run(quotas);
 }
 

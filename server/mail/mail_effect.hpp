@@ -3,7 +3,7 @@
 #pragma once
 
 #include "messages/league/administration/hosting.hpp"
-#include "nodes/command_line/serving/background_tasks.hpp"
+#include "server/shared/effects/effect_host.hpp"
 #include "server/shared/email/mail_metrics.hpp"
 #include "server/shared/settings/mail_settings.hpp"
 
@@ -18,7 +18,7 @@ inline constexpr int64_t mail_turn_ms = 5'000;
 
 /// Sends a league's due emails for one turn. Fails if the mail server or the queue does. The rate
 /// limit holds only if one call runs at a time.
-tl::expected<void, refusal> send_due_emails(const nodes::task_host& host,
+tl::expected<void, refusal> send_due_emails(const server::effect_host& host,
                                             const server::mail_settings& settings,
                                             const LeagueQuotas& quotas, const mail_metrics& metrics,
                                             const std::string& pyramid,

@@ -4,6 +4,7 @@
 #include "messages/runtime/record.pb.h"
 #include "messages/runtime/second_factor.hpp"
 #include "server/shared/email/match_text.hpp"
+#include "storage/store.hpp"
 
 #include <optional>
 
@@ -21,7 +22,7 @@ void take_account_rights(const Record& record, std::optional<actors::AccountRigh
       rights = x.has_created() ? x.created() : x.changed();
 }
 
-tl::expected<actors::AccountRights, std::string> read_rights_before(const storage::store& from,
+tl::expected<actors::AccountRights, std::string> read_rights_before(stored_entities from,
                                                                     const std::string& address,
                                                                     uint64_t position) {
   std::optional<actors::AccountRights> rights;
@@ -34,8 +35,8 @@ tl::expected<actors::AccountRights, std::string> read_rights_before(const storag
       return true;
     };
     for (storage::read_progress done{begin, false}; !done.at_end && done.next_position < end;) {
-      const auto read = from.read_stream(address, done.next_position,
-                                         {.max_records = end - done.next_position}, visit);
+      const auto read = from.store().read_stream(address, done.next_position,
+                                                 {.max_records = end - done.next_position}, visit);
       if (!read)
         return tl::unexpected{"The account's records could not be read: " + read.error().text};
       done = *read;
@@ -108,11 +109,11 @@ phrase author_of_security_change(league_news& news, const security_change& chang
 
 } // namespace
 
-tl::expected<security_change, std::string> read_security_change(const storage::store& from,
+tl::expected<security_change, std::string> read_security_change(stored_entities from,
                                                                 const std::string& account,
                                                                 uint64_t position) {
   const auto address = "identity/" + account;
-  const auto bytes = from.read_record(address, position);
+  const auto bytes = from.store().read_record(address, position);
   Record record;
   if (!bytes || !*bytes || !record.ParseFromString(**bytes))
     return tl::unexpected{std::string{"The record of the account's change could not be read."}};

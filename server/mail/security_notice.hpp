@@ -4,7 +4,7 @@
 #pragma once
 
 #include "server/mail/email_section.hpp"
-#include "storage/store.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <tl/expected.hpp>
 
@@ -33,7 +33,7 @@ struct security_change {
 };
 
 /// Reads the change in one of an account's records. Blocks. After an error it can be tried again.
-tl::expected<security_change, std::string> read_security_change(const storage::store& from,
+tl::expected<security_change, std::string> read_security_change(stored_entities from,
                                                                 const std::string& account,
                                                                 uint64_t position);
 

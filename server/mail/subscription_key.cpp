@@ -17,14 +17,13 @@ std::string signed_text(const subscription& x) {
 
 } // namespace
 
-std::string subscription_key(const nodes::identity_key& key, const subscription& what) {
+std::string subscription_key(const signing_key& key, const subscription& what) {
   auto content = signed_text(what);
   return to_base64(content) + '.'
          + to_base64(key.sign(purpose, content).substr(0, signature_bytes));
 }
 
-std::optional<subscription> read_subscription(const nodes::identity_key& key,
-                                              std::string_view text) {
+std::optional<subscription> read_subscription(const signing_key& key, std::string_view text) {
   const auto point = text.find('.');
   if (point == std::string_view::npos)
     return std::nullopt;

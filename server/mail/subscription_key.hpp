@@ -2,8 +2,8 @@
 #pragma once
 
 #include "messages/runtime/accounts.hpp"
-#include "nodes/security/identity_key.hpp"
 #include "touchline/phrase.hpp"
+#include "touchline/signing.hpp"
 
 #include <optional>
 #include <string>
@@ -18,11 +18,10 @@ struct subscription {
 };
 
 /// Signed with the league's key: it is good for ever, and for nothing else.
-std::string subscription_key(const nodes::identity_key& key, const subscription& what);
+std::string subscription_key(const signing_key& key, const subscription& what);
 
 /// Nothing for a text that was not made by `subscription_key`.
-std::optional<subscription> read_subscription(const nodes::identity_key& key,
-                                              std::string_view text);
+std::optional<subscription> read_subscription(const signing_key& key, std::string_view text);
 
 /// Where a front answers such a link; the key follows.
 inline constexpr const char* subscription_path = "/v1/mail/";

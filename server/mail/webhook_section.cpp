@@ -1,5 +1,5 @@
 // The notice that a webhook has been paused. It leaves out the URL, which may contain a key.
-#include "actors/runtime/subscriptions/webhook_rules.hpp"
+#include "messages/runtime/webhook_phrases.hpp"
 #include "server/mail/item_sections.hpp"
 
 namespace touchline::mail {
@@ -11,7 +11,7 @@ optional_section webhook_section(league_news& news, const MailItem& item) {
     return std::nullopt;
   email_section out{
     phrase("email.webhook-title", "Webhook paused: {name}", {{"name", item.webhook()}}),
-    {actors::webhook_pause_text(item.webhook(), pause)},
+    {webhook_pause_text(item.webhook(), pause)},
     {},
     phrase("email.webhook-note",
            "No events have been lost. They will be sent when you resume the webhook.")};

@@ -3,7 +3,6 @@
 #include "actors/league/entries/entry_approval.hpp"
 #include "actors/league/entries/entry_workflow.hpp"
 #include "messages/runtime/person_matcher.hpp"
-#include "nodes/records/stored_state.hpp"
 #include "server/people/applicants.hpp"
 #include "server/people/person_query.hpp"
 #include "touchline/entity_access.hpp"
@@ -40,7 +39,7 @@ EntryApplication application_in(const WorkflowState& state) {
 }
 
 tl::expected<std::vector<stored_application>, refusal> applications_of(
-  const storage::store& from, const people_directory& directory, const person& who) {
+  stored_entities from, const people_directory& directory, const person& who) {
   std::vector<stored_application> out;
   for (const auto& tenant : directory.tenants) {
     if (!has_applications(directory.records.at(tenant)))
@@ -54,9 +53,9 @@ tl::expected<std::vector<stored_application>, refusal> applications_of(
     for (const auto& [address, time_ms] : sent_ms) {
       if (from.last_position(address) == 0U)
         continue;
-      const auto details = nodes::read_state_of<WorkflowState>(from, address).map(application_in);
+      const auto details = from.state<WorkflowState>(address).map(application_in);
       if (!details)
-        return refuse(UNAVAILABLE, details.error());
+        return refuse(UNAVAILABLE, details.error().text);
       out.push_back({tenant, address, *details, time_ms, has_sent(who, address)});
     }
   }
@@ -97,18 +96,17 @@ std::map<std::string, application_text> application_texts(
   return out;
 }
 
-tl::expected<void, refusal> release_places(nodes::league_access& access,
+tl::expected<void, refusal> release_places(entity_access& access,
                                            std::vector<stored_application> applications,
                                            const origin& by) {
   // Otherwise the person's waiting team would be offered the place of their other team.
   std::ranges::stable_partition(
     applications, [](const auto& x) { return x.details.stage() == EntryApplication::WAITING; });
-  actors::client client{access.system(), access.routes(), actors::system_clock(), access.sending()};
-  client.speak_for(by);
+  const auto client = access.client({by});
   for (const auto& x : applications) {
     if (!actors::is_undecided(x.details))
       continue;
-    const auto done = client.ask(actors::settlement_of(x.details));
+    const auto done = client->ask(actors::settlement_of(x.details));
     // Release 0.4.0 refuses it. A gateway then frees the place later; see erased_applications.hpp.
     if (!done && done.error().code != UNSUPPORTED)
       return tl::unexpected{done.error()};

@@ -3,8 +3,8 @@
 
 #include "messages/league/entries/entry_applications.hpp"
 #include "messages/runtime/workflows.hpp"
-#include "nodes/access/league_access.hpp"
 #include "server/people/people_directory.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <map>
 #include <string>
@@ -30,7 +30,7 @@ EntryApplication application_in(const WorkflowState& state);
 
 /// The applications that have the person's name, oldest first.
 tl::expected<std::vector<stored_application>, refusal> applications_of(
-  const storage::store& from, const people_directory& directory, const person& who);
+  stored_entities from, const people_directory& directory, const person& who);
 
 /// A message to the league, or the reason for a rejection.
 struct application_text {
@@ -49,7 +49,7 @@ std::map<std::string, application_text> application_texts(
 
 /// Passes the places of undecided applications to the waiting list, after which they cannot be
 /// approved. They are deleted later, because the erasure needs the contact details in them.
-tl::expected<void, refusal> release_places(nodes::league_access& access,
+tl::expected<void, refusal> release_places(entity_access& access,
                                            std::vector<stored_application> applications,
                                            const origin& by);
 

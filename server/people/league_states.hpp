@@ -1,9 +1,7 @@
 // The stored states of a league's entities.
 #pragma once
 
-#include "actors/runtime/partitions/storage_refusal.hpp"
-#include "nodes/records/stored_state.hpp"
-#include "nodes/records/tenant_addresses.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <string>
 #include <vector>
@@ -12,19 +10,19 @@ namespace touchline::people {
 
 /// Calls `visit(tenant, address, state)` for each entity whose address begins with `prefix`.
 template <class State, class Visit>
-tl::expected<void, refusal> visit_states(const storage::store& from,
+tl::expected<void, refusal> visit_states(stored_entities from,
                                          const std::vector<std::string>& tenants,
                                          std::string_view prefix, const Visit& visit) {
   for (const auto& tenant : tenants) {
-    const auto addresses = nodes::addresses_of_tenant(from, tenant);
+    const auto addresses = from.addresses_of_tenant(tenant);
     if (!addresses)
-      return tl::unexpected{actors::to_refusal(addresses.error())};
+      return tl::unexpected{addresses.error()};
     for (const auto& address : *addresses) {
       if (!address.starts_with(prefix))
         continue;
-      const auto state = nodes::read_state_of<State>(from, address);
+      const auto state = from.state<State>(address);
       if (!state)
-        return refuse(UNAVAILABLE, state.error());
+        return refuse(UNAVAILABLE, state.error().text);
       visit(tenant, address, *state);
     }
   }

@@ -1,9 +1,9 @@
 #include "server/people/mention_places.hpp"
 
 #include "messages/runtime/text.hpp"
-#include "nodes/records/stored_state.hpp"
 #include "server/people/account_holders.hpp"
 #include "server/people/people_view.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <algorithm>
 #include <array>
@@ -108,7 +108,8 @@ std::string place_reader::name_of_account(const std::string& account) {
 const actors::AccountRights& place_reader::rights_of(const std::string& account) {
   const auto [at, is_new] = accounts_.try_emplace(account);
   if (is_new && !account.empty())
-    at->second = nodes::read_state_of<actors::IdentityState>(from_, account_address(account))
+    at->second = stored_entities{from_}
+                   .state<actors::IdentityState>(account_address(account))
                    .value_or(actors::IdentityState{})
                    .rights();
   return at->second;

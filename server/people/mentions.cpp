@@ -2,6 +2,7 @@
 
 #include "messages/league/privacy/removed_person.hpp"
 #include "messages/runtime/text.hpp"
+#include "nodes/erasure/stored_texts.hpp"
 #include "nodes/erasure/subject.hpp"
 #include "server/people/account_holders.hpp"
 #include "server/people/applications.hpp"

@@ -2,7 +2,6 @@
 // list.
 #pragma once
 
-#include "nodes/erasure/stored_texts.hpp"
 #include "server/people/name_finder.hpp"
 #include "server/people/people_directory.hpp"
 
@@ -11,6 +10,14 @@
 #include <memory>
 #include <string>
 #include <vector>
+
+namespace touchline::nodes {
+struct stored_text;
+} // namespace touchline::nodes
+
+namespace touchline::storage {
+class store;
+} // namespace touchline::storage
 
 namespace touchline::people {
 

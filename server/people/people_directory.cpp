@@ -5,12 +5,11 @@
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/application/installed_application.hpp"
-#include "nodes/backup/restore/tenant_rules.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/records/tenant_addresses.hpp"
 #include "nodes/tenants/tenant_locks.hpp"
 #include "server/people/known_people.hpp"
+#include "server/shared/reads/joined_tenants.hpp"
 #include "text/words.hpp"
 
 #include <algorithm>
@@ -165,7 +164,7 @@ tl::expected<std::vector<std::string>, refusal> tenants_of_league(const storage:
     return refuse(
       NOT_FOUND,
       phrase("people.no-league", "There is no league with the key \"{key}\".", {{"key", tenant}}));
-  return nodes::extension<nodes::tenant_rules>().joined_tenants(from, tenant);
+  return server::joined_tenants(from, tenant);
 }
 
 tl::expected<people_directory, refusal> read_directory(const storage::store& from,

@@ -10,6 +10,7 @@
 #include "messages/league/administration/joining.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "nodes/erasure/entity_traces.hpp"
+#include "nodes/erasure/stored_tenant.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/records/stream_follower.hpp"
 

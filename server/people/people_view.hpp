@@ -2,12 +2,19 @@
 // an export or erasure must also find former players, earlier names and replaced texts.
 #pragma once
 
-#include "nodes/erasure/stored_tenant.hpp"
 #include "server/people/people_rows.pb.h"
 #include "server/shared/structure/league_view.hpp"
 
 #include <optional>
 #include <string>
+
+namespace touchline::storage {
+class store;
+} // namespace touchline::storage
+
+namespace touchline::nodes {
+struct entity_remains;
+} // namespace touchline::nodes
 
 namespace touchline::server {
 

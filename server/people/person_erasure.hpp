@@ -1,14 +1,21 @@
 // Erasing one person from a league and from the leagues that have joined it.
 #pragma once
 
-#include "nodes/access/league_access.hpp"
-#include "nodes/erasure/person_survey.hpp"
 #include "server/people/mention_edits.hpp"
 #include "server/people/people_directory.hpp"
 #include "server/people/person_query.hpp"
 
 #include <string>
 #include <vector>
+
+namespace touchline::nodes {
+class league_access;
+struct person_survey;
+} // namespace touchline::nodes
+
+namespace touchline::storage {
+class store;
+} // namespace touchline::storage
 
 namespace touchline::people {
 

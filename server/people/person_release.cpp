@@ -9,6 +9,7 @@
 #include "messages/league/matches/match_sheets.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/pseudonym.hpp"
+#include "nodes/access/league_access.hpp"
 #include "server/people/league_states.hpp"
 #include "touchline/signing.hpp"
 

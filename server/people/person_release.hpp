@@ -1,11 +1,14 @@
 // Ends what a person still does in a league, before they are erased.
 #pragma once
 
-#include "nodes/access/league_access.hpp"
 #include "server/people/people_directory.hpp"
 
 #include <string>
 #include <vector>
+
+namespace touchline::nodes {
+class league_access;
+} // namespace touchline::nodes
 
 namespace touchline::people {
 

@@ -4,13 +4,17 @@
 #include "nodes/command_line/help_layout.hpp"
 #include "nodes/configuration/program_extension.hpp"
 #include "server/alerts/alert_mailer.hpp"
+#include "server/alerts/alerts_command.hpp"
 #include "server/demo/demo_command.hpp"
+#include "server/exports/export_command_line.hpp"
 #include "server/forecasts/forecast_command.hpp"
+#include "server/history/audit/audit_command.hpp"
 #include "server/people/requests/person_commands.hpp"
-#include "server/program/league_command_line.hpp"
 #include "server/program/league_effects.hpp"
+#include "server/program/league_help.hpp"
 #include "server/seasons/schedules/fixtures_command.hpp"
 #include "server/shared/settings/league_settings.hpp"
+#include "server/simulation/commands/season_command_line.hpp"
 #include "server/simulation/league_workload.hpp"
 
 namespace touchline::server {

@@ -28,7 +28,7 @@ constexpr const char* no_mail_server
 class league_effects final : public nodes::node_services {
 public:
   league_effects(const nodes::configuration& config, nodes::task_host host)
-    : host_{std::move(host)},
+    : node_{std::move(host)},
       mail_settings_{league_settings_of(config).mail},
       hosting_{league_settings_of(config).hosting},
       push_settings_{league_settings_of(config).push},
@@ -36,7 +36,7 @@ public:
       erased_{
         counter("retention-erasures", "People who were erased after their retention period.")} {
     if (mail_settings_)
-      mail_metrics_.emplace(host_.system.metrics());
+      mail_metrics_.emplace(node_.system.metrics());
   }
 
   tl::expected<void, refusal> run(const MailSend& request, const std::stop_token& stop) const {
@@ -147,14 +147,15 @@ public:
 
 private:
   caf::telemetry::int_counter* counter(caf::string_view name, caf::string_view help) const {
-    return host_.system.metrics().counter_singleton("touchline", name, help, "1", true);
+    return node_.system.metrics().counter_singleton("touchline", name, help, "1", true);
   }
 
-  const nodes::task_host host_;
+  const nodes::task_host node_;
+  const effect_host host_{node_};
   const std::optional<mail_settings> mail_settings_;
   const hosting_settings hosting_;
   const push_settings push_settings_;
-  const push::push_metrics push_metrics_{host_.system.metrics()};
+  const push::push_metrics push_metrics_{node_.system.metrics()};
   mutable push::push_memory push_memory_;
   std::optional<mail::mail_metrics> mail_metrics_;
   caf::telemetry::int_counter* const deleted_;

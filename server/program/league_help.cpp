@@ -1,6 +1,6 @@
-// The league's examples in the help of the runtime's commands.
-#include "server/program/league_command_line.hpp"
+#include "server/program/league_help.hpp"
 
+#include <CLI/CLI.hpp>
 #include <array>
 #include <string_view>
 #include <vector>

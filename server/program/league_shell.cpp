@@ -1,10 +1,13 @@
 #include "server/program/league_shell.hpp"
 
 #include "nodes/shell/shell_extension.hpp"
-#include "server/program/league_families.hpp"
+#include "server/history/minute_command.hpp"
 #include "server/program/message_examples.hpp"
 #include "server/seasons/clash_warnings.hpp"
+#include "server/seasons/cup_family.hpp"
+#include "server/seasons/league_family.hpp"
 #include "server/shared/terminal/league_names.hpp"
+#include "server/simulation/commands/season_family.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -2,6 +2,7 @@
 
 #include "actors/runtime/runtime.hpp"
 #include "nodes/access/query_client.hpp"
+#include "nodes/command_line/serving/background_tasks.hpp"
 #include "nodes/front/webhooks/webhook_connection.hpp"
 #include "nodes/security/web_push.hpp"
 #include "server/push/push_target.hpp"
@@ -58,7 +59,7 @@ struct service_replies {
 
 class batch_sender {
 public:
-  batch_sender(const nodes::identity_key& key, const server::push_settings& settings,
+  batch_sender(const signing_key& key, const server::push_settings& settings,
                const push_metrics& metrics, push_memory& memory, const actors::clock& time,
                const std::atomic<bool>& is_stopping)
     : key_{key},
@@ -153,7 +154,7 @@ private:
     return result;
   }
 
-  const nodes::identity_key& key_;
+  const signing_key& key_;
   const server::push_settings& settings_;
   const push_metrics& metrics_;
   push_pauses& pauses_;
@@ -170,10 +171,10 @@ private:
   PushOutcome outcome_;
 };
 
-tl::expected<PushAlerts, refusal> ask_for_alerts(const nodes::task_host& host,
+tl::expected<PushAlerts, refusal> ask_for_alerts(const server::effect_host& host,
                                                  const PushSend& request,
                                                  const std::stop_token& stop) {
-  const auto access = host.connect([stop] { return stop.stop_requested(); });
+  const auto access = host.node().connect([stop] { return stop.stop_requested(); });
   if (!access)
     return try_again(access.error().text);
   PushCompose question;
@@ -207,7 +208,7 @@ bool push_pauses::holds(const std::string& key, int64_t now_ms) {
   return until_ms != nullptr && now_ms < *until_ms;
 }
 
-std::optional<std::string> push_tokens::authorization(const nodes::identity_key& key,
+std::optional<std::string> push_tokens::authorization(const signing_key& key,
                                                       const std::string& audience,
                                                       const std::string& contact, int64_t now_ms) {
   // Half of the longest time that RFC 8292 allows, which leaves room for a wrong clock.
@@ -235,7 +236,7 @@ push_metrics::push_metrics(caf::telemetry::metric_registry& registry)
     rejected{outcome_counter(registry, "rejected")},
     dropped{outcome_counter(registry, "dropped")} {}
 
-tl::expected<PushOutcome, refusal> send_alerts(const nodes::task_host& host,
+tl::expected<PushOutcome, refusal> send_alerts(const server::effect_host& host,
                                                const server::push_settings& settings,
                                                const push_metrics& metrics, push_memory& memory,
                                                const PushSend& request,
@@ -244,12 +245,12 @@ tl::expected<PushOutcome, refusal> send_alerts(const nodes::task_host& host,
     return PushOutcome{};
   const auto key = host.key();
   if (!key)
-    return try_again("This node has not received the cluster's signing key yet.");
+    return tl::unexpected{key.error()};
   const auto batch = ask_for_alerts(host, request, stop);
   if (!batch)
     return tl::unexpected{batch.error()};
   metrics.dropped->inc(request.dropped());
-  const auto& time = host.runtime.time();
+  const auto& time = host.node().runtime.time();
   if (time.now_ms() > request.expires_ms()) {
     metrics.dropped->inc(batch->recipients_size());
     return PushOutcome{};

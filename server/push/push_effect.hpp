@@ -3,9 +3,9 @@
 
 #include "actors/runtime/recent_table.hpp"
 #include "messages/league/push/push.hpp"
-#include "nodes/command_line/serving/background_tasks.hpp"
-#include "nodes/security/identity_key.hpp"
+#include "server/shared/effects/effect_host.hpp"
 #include "server/shared/settings/push_settings.hpp"
+#include "touchline/signing.hpp"
 
 #include <caf/telemetry/metric_registry.hpp>
 
@@ -53,9 +53,8 @@ inline constexpr size_t max_push_tokens = 1'024;
 class push_tokens {
 public:
   /// The header Authorization for a push service. `contact` may be empty.
-  std::optional<std::string> authorization(const nodes::identity_key& key,
-                                           const std::string& audience, const std::string& contact,
-                                           int64_t now_ms);
+  std::optional<std::string> authorization(const signing_key& key, const std::string& audience,
+                                           const std::string& contact, int64_t now_ms);
 
 private:
   struct token {
@@ -85,7 +84,7 @@ struct push_metrics {
 };
 
 /// Blocks.
-tl::expected<PushOutcome, refusal> send_alerts(const nodes::task_host& host,
+tl::expected<PushOutcome, refusal> send_alerts(const server::effect_host& host,
                                                const server::push_settings& settings,
                                                const push_metrics& metrics, push_memory& memory,
                                                const PushSend& request,

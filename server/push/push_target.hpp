@@ -2,7 +2,7 @@
 // download reveals them, and a league that is loaded on another server cannot reach the devices.
 #pragma once
 
-#include "nodes/security/identity_key.hpp"
+#include "touchline/signing.hpp"
 
 #include <optional>
 #include <string>
@@ -22,12 +22,12 @@ struct target {
   std::string site;
 };
 
-std::string seal_target(const nodes::identity_key& key, const target& to);
+std::string seal_target(const signing_key& key, const target& to);
 
 /// Nothing if it was sealed with another key.
-std::optional<target> unseal_target(const nodes::identity_key& key, std::string_view text);
+std::optional<target> unseal_target(const signing_key& key, std::string_view text);
 
 /// 22 characters that identify a text without revealing it.
-std::string opaque_id(const nodes::identity_key& key, std::string_view text);
+std::string opaque_id(const signing_key& key, std::string_view text);
 
 } // namespace touchline::push

@@ -4,9 +4,7 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/matches/match_sheets.hpp"
 #include "messages/runtime/accounts.hpp"
-#include "nodes/application/installed_application.hpp"
-#include "nodes/backup/restore/tenant_rules.hpp"
-#include "nodes/records/stored_state.hpp"
+#include "server/shared/reads/joined_tenants.hpp"
 #include "touchline/entity_access.hpp"
 
 #include <set>
@@ -16,14 +14,13 @@ namespace touchline::server {
 namespace {
 
 constexpr std::string_view desk_address_prefix = "match-desk/";
-constexpr int64_t release_settle_ms = 5'000;
 
-tl::expected<void, refusal> release_at_desk(const storage::store& from, actors::client& client,
+tl::expected<void, refusal> release_at_desk(stored_entities from, entity_client& client,
                                             const std::string& address,
                                             const std::set<std::string>& accounts) {
-  const auto desk = nodes::read_state_of<actors::MatchDeskState>(from, address);
+  const auto desk = from.state<actors::MatchDeskState>(address);
   if (!desk)
-    return refuse(UNAVAILABLE, desk.error());
+    return refuse(UNAVAILABLE, desk.error().text);
   const auto key = address.substr(desk_address_prefix.size());
   RefereeAppoint nobody;
   nobody.set_league(key.substr(0, key.find('/')));
@@ -40,14 +37,14 @@ tl::expected<void, refusal> release_at_desk(const storage::store& from, actors::
   return {};
 }
 
-tl::expected<void, refusal> release_in_tenant(const storage::store& from, actors::client& client,
+tl::expected<void, refusal> release_in_tenant(stored_entities from, entity_client& client,
                                               const std::string& tenant,
                                               const std::set<std::string>& accounts) {
   const auto prefix = std::string{desk_address_prefix} + tenant;
   for (const auto separator : {'/', '.'}) {
-    const auto desks = nodes::addresses_with(from, prefix + separator);
+    const auto desks = from.addresses(prefix + separator);
     if (!desks)
-      return refuse(UNAVAILABLE, desks.error());
+      return refuse(UNAVAILABLE, desks.error().text);
     for (const auto& address : *desks)
       if (auto done = release_at_desk(from, client, address, accounts); !done)
         return done;
@@ -57,14 +54,11 @@ tl::expected<void, refusal> release_in_tenant(const storage::store& from, actors
 
 } // namespace
 
-tl::expected<void, refusal> release_deleted_referees(nodes::league_access& access,
-                                                     actors::client& client,
+tl::expected<void, refusal> release_deleted_referees(stored_entities from, entity_client& client,
                                                      const std::string& pyramid,
                                                      const Retention& league) {
   if (league.deleted_accounts().empty())
     return {};
-  // Makes the latest appointments readable. Another league's flows may be stuck.
-  access.settle(release_settle_ms);
   std::set<std::string> accounts;
   for (const auto& account : league.deleted_accounts()) {
     // Loading or restoring the league brings an account back.
@@ -76,17 +70,16 @@ tl::expected<void, refusal> release_deleted_referees(nodes::league_access& acces
     if (!found)
       accounts.insert(account);
   }
-  const auto tenants
-    = nodes::extension<nodes::tenant_rules>().joined_tenants(access.store(), pyramid);
+  const auto tenants = joined_tenants(from, pyramid);
   if (!tenants)
     return tl::unexpected{tenants.error()};
   for (const auto& tenant : *tenants)
-    if (auto done = release_in_tenant(access.store(), client, tenant, accounts); !done)
+    if (auto done = release_in_tenant(from, client, tenant, accounts); !done)
       return done;
   RetentionRelease release;
   release.set_pyramid(pyramid);
   *release.mutable_accounts() = league.deleted_accounts();
-  return client.ask(std::move(release)).map([](const Retention&) {});
+  return client.ask(std::move(release)).map([](const auto&) {});
 }
 
 } // namespace touchline::server

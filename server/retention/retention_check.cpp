@@ -1,7 +1,9 @@
 #include "server/retention/retention_check.hpp"
 
 #include "actors/league/retention/retention.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "nodes/access/connect_access.hpp"
+#include "nodes/access/league_access.hpp"
 #include "nodes/erasure/erasure_job.hpp"
 #include "server/people/person_erasure.hpp"
 #include "server/retention/departed_people.hpp"

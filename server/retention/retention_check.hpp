@@ -1,12 +1,20 @@
 // One check of a league's people against its retention period.
 #pragma once
 
-#include "actors/runtime/time/clock.hpp"
-#include "nodes/access/league_access.hpp"
+#include "touchline/message.hpp"
 
 #include <cstdint>
 #include <functional>
 #include <string>
+#include <tl/expected.hpp>
+
+namespace touchline::actors {
+class clock;
+} // namespace touchline::actors
+
+namespace touchline::nodes {
+class league_access;
+} // namespace touchline::nodes
 
 namespace touchline::server {
 

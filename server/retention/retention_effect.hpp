@@ -2,7 +2,7 @@
 // node can take over at any point.
 #pragma once
 
-#include "nodes/command_line/serving/background_tasks.hpp"
+#include "server/shared/effects/effect_host.hpp"
 
 #include <functional>
 #include <string>
@@ -11,8 +11,7 @@ namespace touchline::server {
 
 /// Releases a league's deleted referees, and checks its people if that is due. Returns the number
 /// of people erased.
-tl::expected<size_t, refusal> run_retention(const nodes::task_host& host,
-                                            const std::string& pyramid,
+tl::expected<size_t, refusal> run_retention(const effect_host& host, const std::string& pyramid,
                                             const std::function<bool()>& stop);
 
 } // namespace touchline::server

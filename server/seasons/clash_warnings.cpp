@@ -116,8 +116,7 @@ Clash unchecked_warning() {
   return out;
 }
 
-std::vector<Clash> read_clash_warnings(nodes::league_access& access,
-                                       const changed_matches& changed) {
+std::vector<Clash> read_clash_warnings(entity_access& access, const changed_matches& changed) {
   auto season = read_league_season(access, changed.pyramid, changed.season, focus_on(changed));
   return season ? clashes_after(std::move(*season), changed) : std::vector{unchecked_warning()};
 }
@@ -126,7 +125,7 @@ void skip_clash_warnings(const message_info& info, std::string& reply) {
   add_to_answer(info, {unchecked_warning()}, reply);
 }
 
-void add_clash_warnings(nodes::league_access& access, const message_info& info,
+void add_clash_warnings(entity_access& access, const message_info& info,
                         const google::protobuf::Message& command, std::string& reply) {
   if (!may_book_matches(info.number))
     return;

@@ -3,9 +3,9 @@
 
 #include "messages/league/matches/schedules.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "nodes/access/league_access.hpp"
 #include "server/seasons/commanded_matches.hpp"
 #include "server/seasons/season_focus.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <string>
 #include <vector>
@@ -24,8 +24,7 @@ season_focus focus_on(const changed_matches& changed);
 
 /// Reads the season and finds those clashes. If it cannot be read, the only warning says so.
 /// Blocks.
-std::vector<Clash> read_clash_warnings(nodes::league_access& access,
-                                       const changed_matches& changed);
+std::vector<Clash> read_clash_warnings(entity_access& access, const changed_matches& changed);
 
 /// The warning that double bookings could not be checked.
 Clash unchecked_warning();
@@ -34,7 +33,7 @@ Clash unchecked_warning();
 Clash partly_checked_warning();
 
 /// Fills `warnings` in the answer to a command that gives a match a date, a ground or a referee.
-void add_clash_warnings(nodes::league_access& access, const message_info& info,
+void add_clash_warnings(entity_access& access, const message_info& info,
                         const google::protobuf::Message& command, std::string& reply);
 
 /// Adds the `unchecked_warning` to such an answer instead.

@@ -48,15 +48,13 @@ Fixture with_number(uint32_t number) {
 }
 
 template <class Command>
-maybe_changed answered_match(nodes::league_access&, const Command& command,
-                             const std::string& reply) {
+maybe_changed answered_match(entity_access&, const Command& command, const std::string& reply) {
   auto match = parsed_reply<Fixture>(reply);
   return is_scheduled(match) ? maybe_changed{one_match(command, std::move(match))} : std::nullopt;
 }
 
 template <class Command>
-maybe_changed answered_matches(nodes::league_access&, const Command& command,
-                               const std::string& reply) {
+maybe_changed answered_matches(entity_access&, const Command& command, const std::string& reply) {
   auto out = in_season_of(command);
   const auto answer = parsed_reply<ChangedMatches>(reply);
   out.matches.assign(answer.matches().begin(), answer.matches().end());
@@ -68,13 +66,13 @@ maybe_changed answered_matches(nodes::league_access&, const Command& command,
 }
 
 template <class Command>
-maybe_changed whole_division(nodes::league_access&, const Command& command, const std::string&) {
+maybe_changed whole_division(entity_access&, const Command& command, const std::string&) {
   auto out = in_season_of(command);
   out.divisions = {command.league()};
   return out;
 }
 
-maybe_changed requested_match(nodes::league_access& access, const FixtureRequestCreate& command,
+maybe_changed requested_match(entity_access& access, const FixtureRequestCreate& command,
                               const std::string&) {
   if (command.postponed())
     return std::nullopt;
@@ -98,28 +96,27 @@ maybe_changed requested_match(nodes::league_access& access, const FixtureRequest
   return out;
 }
 
-maybe_changed granted_match(nodes::league_access&, const FixtureRequestAnswer& command,
+maybe_changed granted_match(entity_access&, const FixtureRequestAnswer& command,
                             const std::string& reply) {
   if (!command.granted())
     return std::nullopt;
   return one_match(command, with_number(parsed_reply<FixtureRequest>(reply).number()));
 }
 
-maybe_changed refereed_match(nodes::league_access&, const RefereeAppoint& command,
-                             const std::string&) {
+maybe_changed refereed_match(entity_access&, const RefereeAppoint& command, const std::string&) {
   if (command.account().empty())
     return std::nullopt;
   return one_match(command, with_number(command.number()));
 }
 
-maybe_changed restored_matches(nodes::league_access& access, const DecisionUndo& command,
+maybe_changed restored_matches(entity_access& access, const DecisionUndo& command,
                                const std::string& reply) {
   if (command.number() == 0)
     return whole_division(access, command, reply);
   return one_match(command, with_number(command.number()));
 }
 
-maybe_changed restored_season(nodes::league_access& access, const SeasonRestore& command,
+maybe_changed restored_season(entity_access& access, const SeasonRestore& command,
                               const std::string& reply) {
   if (command.reopen())
     return whole_division(access, command, reply);
@@ -144,12 +141,12 @@ maybe_changed with_listed_matches(changed_matches out, const std::string& league
                                                       : maybe_changed{std::move(out)};
 }
 
-maybe_changed updated_season(nodes::league_access&, const SeasonUpdate& command,
+maybe_changed updated_season(entity_access&, const SeasonUpdate& command,
                              const std::string& reply) {
   return with_listed_matches(in_season_of(command), command.league(), reply);
 }
 
-maybe_changed moved_team(nodes::league_access&, const TeamMove& command, const std::string& reply) {
+maybe_changed moved_team(entity_access&, const TeamMove& command, const std::string& reply) {
   auto out = in_season_of(command);
   out.divisions = {command.to_league()};
   if (!command.preview())
@@ -159,7 +156,7 @@ maybe_changed moved_team(nodes::league_access&, const TeamMove& command, const s
 }
 
 template <class Command>
-maybe_changed next_season(nodes::league_access&, const Command& command, const std::string& reply) {
+maybe_changed next_season(entity_access&, const Command& command, const std::string& reply) {
   auto out = in_season_of(command);
   out.season = parsed_reply<Changes>(reply).season();
   out.is_about_all = true;
@@ -167,7 +164,7 @@ maybe_changed next_season(nodes::league_access&, const Command& command, const s
 }
 
 template <class Command>
-maybe_changed cup_matches(nodes::league_access&, const Command& command, const std::string& reply) {
+maybe_changed cup_matches(entity_access&, const Command& command, const std::string& reply) {
   auto cup = parsed_reply<Cup>(reply);
   if (std::ranges::none_of(cup.matches(), is_scheduled))
     return std::nullopt;
@@ -184,13 +181,12 @@ maybe_changed cup_matches(nodes::league_access&, const Command& command, const s
 }
 
 using match_reader
-  = maybe_changed (*)(nodes::league_access&, const google::protobuf::Message&, const std::string&);
+  = maybe_changed (*)(entity_access&, const google::protobuf::Message&, const std::string&);
 
 template <class Command, auto read>
 std::pair<uint32_t, match_reader> reader_for() {
-  return {number_of<Command>,
-          [](nodes::league_access& access, const google::protobuf::Message& command,
-             const std::string& reply) {
+  return {number_of<Command>, [](entity_access& access, const google::protobuf::Message& command,
+                                 const std::string& reply) {
             return read(access, static_cast<const Command&>(command), reply);
           }};
 }
@@ -227,7 +223,7 @@ bool may_book_matches(uint32_t number) {
   return booking_commands().contains(number);
 }
 
-std::optional<changed_matches> commanded_matches(nodes::league_access& access, uint32_t number,
+std::optional<changed_matches> commanded_matches(entity_access& access, uint32_t number,
                                                  const google::protobuf::Message& command,
                                                  const std::string& reply) {
   return booking_commands().at(number)(access, command, reply);

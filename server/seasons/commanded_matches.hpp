@@ -3,7 +3,7 @@
 
 #include "messages/league/competitions/cups.hpp"
 #include "messages/league/matches/calendars.hpp"
-#include "nodes/access/league_access.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <optional>
 #include <string>
@@ -38,7 +38,7 @@ bool may_book_matches(uint32_t number);
 
 /// The matches that such a command is about, from the command and the bytes of its answer. Nothing
 /// if it books none. May block.
-std::optional<changed_matches> commanded_matches(nodes::league_access& access, uint32_t number,
+std::optional<changed_matches> commanded_matches(entity_access& access, uint32_t number,
                                                  const google::protobuf::Message& command,
                                                  const std::string& reply);
 

@@ -1,11 +1,11 @@
-// cups, cup, cup create, cup draw.
+#include "server/seasons/cup_family.hpp"
+
 #include "actors/league/cups/cup_view.hpp"
 #include "league/names/team_names.hpp"
 #include "messages/league/competitions/cups.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
-#include "server/program/league_families.hpp"
 #include "server/seasons/clash_warnings.hpp"
 #include "server/seasons/league_season.hpp"
 #include "server/shared/formats/cup_output.hpp"

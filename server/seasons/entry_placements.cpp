@@ -106,7 +106,7 @@ void place_approved_teams(season_entries entries, const RolloverPlan& plan,
 
 } // namespace
 
-tl::expected<RolloverConfirm, refusal> with_entry_placements(nodes::league_access& access,
+tl::expected<RolloverConfirm, refusal> with_entry_placements(entity_access& access,
                                                              view_reader& views,
                                                              const RolloverChoicesRequest& asked,
                                                              RolloverConfirm choices) {

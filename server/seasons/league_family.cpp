@@ -1,4 +1,5 @@
-// leagues, table, fixtures, results, teams, team, squad, ledger: for people who run a league.
+#include "server/seasons/league_family.hpp"
+
 #include "actors/league/season_rules.hpp"
 #include "league/files/formats/currency.hpp"
 #include "messages/league/clubs/teams.hpp"
@@ -6,7 +7,6 @@
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/values.hpp"
 #include "messages/runtime/message_json.hpp"
-#include "server/program/league_families.hpp"
 #include "server/shared/formats/table_format.hpp"
 #include "server/shared/terminal/league_names.hpp"
 

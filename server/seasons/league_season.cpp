@@ -39,7 +39,7 @@ tl::expected<League, refusal> read_description(optional_reads& reads, const std:
   return out;
 }
 
-tl::expected<League, refusal> with_undescribed(nodes::league_access& access, optional_reads& reads,
+tl::expected<League, refusal> with_undescribed(entity_access& access, optional_reads& reads,
                                                League out, const std::vector<std::string>* only) {
   const auto added = add_undescribed_divisions(access, reads, out, only);
   if (const auto& failure = reads.failure())
@@ -271,15 +271,14 @@ void add_named_grounds(LeagueSeason& season, const FixtureList& list) {
   grounds.add_grounds_of(list);
 }
 
-tl::expected<League, refusal> read_league(nodes::league_access& access,
-                                          const std::string& pyramid) {
+tl::expected<League, refusal> read_league(entity_access& access, const std::string& pyramid) {
   optional_reads reads{access};
   return read_description(reads, pyramid).and_then([&](League described) {
     return with_undescribed(access, reads, std::move(described), nullptr);
   });
 }
 
-tl::expected<LeagueSeason, refusal> read_league_season(nodes::league_access& access,
+tl::expected<LeagueSeason, refusal> read_league_season(entity_access& access,
                                                        const std::string& pyramid,
                                                        const std::string& season,
                                                        const season_focus& focus) {

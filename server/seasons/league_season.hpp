@@ -3,8 +3,8 @@
 
 #include "messages/league/matches/schedules.hpp"
 #include "messages/runtime/error.hpp"
-#include "nodes/access/league_access.hpp"
 #include "server/seasons/season_focus.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <tl/expected.hpp>
 
@@ -15,11 +15,11 @@ namespace touchline::server {
 /// The league that a tenant belongs to, following `joined_to`. Divisions that pyramid.update has
 /// not described are added from the store, and so are the cups of all seasons. It has neither if
 /// there is no such league. Blocks.
-tl::expected<League, refusal> read_league(nodes::league_access& access, const std::string& pyramid);
+tl::expected<League, refusal> read_league(entity_access& access, const std::string& pyramid);
 
 /// One season of that league, with its cups and clashes. Of a league with more than
 /// max_read_competitions, only the part that `focus` needs. Blocks.
-tl::expected<LeagueSeason, refusal> read_league_season(nodes::league_access& access,
+tl::expected<LeagueSeason, refusal> read_league_season(entity_access& access,
                                                        const std::string& pyramid,
                                                        const std::string& season,
                                                        const season_focus& focus = {});

@@ -4,9 +4,9 @@
 #include "actors/league/pyramid/league_task.hpp"
 #include "actors/league/pyramid/pyramid.hpp"
 #include "actors/league/pyramid/rollover_plan.hpp"
-#include "nodes/records/stream_folds.hpp"
 #include "server/seasons/rollover_preview.hpp"
 #include "server/shared/formats/schedule_phrases.hpp"
+#include "server/shared/reads/stream_folds.hpp"
 
 #include <map>
 #include <memory>
@@ -18,12 +18,12 @@ namespace touchline::server {
 namespace {
 
 /// Finds the league's state when it last planned a rollover.confirm of one season.
-class last_attempt final : public nodes::stream_fold {
+class last_attempt final : public stream_fold {
 public:
   explicit last_attempt(std::string season) : season_{std::move(season)} {}
 
   void take(const Record& record) override {
-    for (const auto& event : nodes::events_in<actors::PyramidEvent>(record)) {
+    for (const auto& event : events_in<actors::PyramidEvent>(record)) {
       actors::pyramid::apply(state_, event);
       if (event.has_rollover_planned() && state_.task().rollover().season() == season_)
         planned = state_;
@@ -122,15 +122,15 @@ RolloverConfirm choices_of(const actors::PyramidState& planned, const RolloverRe
 } // namespace
 
 tl::expected<RolloverConfirm, refusal> read_rollover_choices(
-  nodes::league_access& access, const RolloverChoicesRequest& request) {
+  entity_access& access, const RolloverChoicesRequest& request) {
   if (auto wrong = actors::check_league_key(request.pyramid()))
     return tl::unexpected{*wrong};
   const auto address = "pyramid/" + request.pyramid();
   if (const auto written = access.wait_for(address); !written)
     return tl::unexpected{written.error()};
   auto attempt = std::make_shared<last_attempt>(request.season());
-  nodes::stream_folds reader{access.store(), attempt->bytes()};
-  const auto last = access.store().last_position(address);
+  stream_folds reader{access.stored().store(), attempt->bytes()};
+  const auto last = access.stored().last_position(address);
   if (!last || !reader.advance(address, *last, [&attempt] { return attempt; }))
     return refuse(UNAVAILABLE, league_unreadable());
   if (!attempt->planned.task().has_rollover())

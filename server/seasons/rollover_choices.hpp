@@ -3,7 +3,7 @@
 
 #include "messages/league/administration/leagues.hpp"
 #include "messages/league/competitions/rollover_undo.hpp"
-#include "nodes/access/league_access.hpp"
+#include "touchline/entity_access.hpp"
 
 namespace touchline::server {
 
@@ -11,7 +11,7 @@ namespace touchline::server {
 /// Placements that only followed the tables follow them again. Empty if there was no rollover.
 /// It is read from the league's records, so it is the same for rollovers
 /// of earlier releases.
-tl::expected<RolloverConfirm, refusal> read_rollover_choices(nodes::league_access& access,
+tl::expected<RolloverConfirm, refusal> read_rollover_choices(entity_access& access,
                                                              const RolloverChoicesRequest& request);
 
 } // namespace touchline::server

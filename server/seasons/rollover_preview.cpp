@@ -9,8 +9,8 @@
 #include "actors/league/team_manager/divisions.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/records/stored_state.hpp"
 #include "server/shared/formats/schedule_phrases.hpp"
+#include "touchline/entity_access.hpp"
 
 namespace touchline::server {
 
@@ -81,7 +81,7 @@ tl::expected<RolloverPlan, refusal> plan_from_states(const state_source& states,
   return actors::input_for_league(league, facts, request).and_then(actors::preview_plan);
 }
 
-tl::expected<RolloverPlan, refusal> preview_rollover(nodes::league_access& access,
+tl::expected<RolloverPlan, refusal> preview_rollover(entity_access& access,
                                                      const RolloverRequest& request) {
   tl::expected<void, refusal> written;
   const auto stored = [&](const std::string& address) -> tl::expected<std::string, std::string> {
@@ -89,7 +89,8 @@ tl::expected<RolloverPlan, refusal> preview_rollover(nodes::league_access& acces
       written = access.wait_for(address);
     if (!written)
       return tl::unexpected{written.error().text.text()};
-    return nodes::read_state(access.store(), address);
+    return access.stored().state_bytes(address).map_error(
+      [](const refusal& why) { return why.text.text(); });
   };
   auto plan = plan_from_states(stored, request);
   return written.and_then([&plan] { return std::move(plan); });

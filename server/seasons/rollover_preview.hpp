@@ -3,7 +3,7 @@
 
 #include "messages/league/administration/leagues.hpp"
 #include "messages/runtime/error.hpp"
-#include "nodes/access/league_access.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <tl/expected.hpp>
 
@@ -20,7 +20,7 @@ tl::expected<RolloverPlan, refusal> plan_from_states(const state_source& states,
                                                      const RolloverRequest& request);
 
 /// The same from the store. Changes nothing. Blocks.
-tl::expected<RolloverPlan, refusal> preview_rollover(nodes::league_access& access,
+tl::expected<RolloverPlan, refusal> preview_rollover(entity_access& access,
                                                      const RolloverRequest& request);
 
 } // namespace touchline::server

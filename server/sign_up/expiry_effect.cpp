@@ -13,7 +13,6 @@ namespace touchline::server {
 
 namespace {
 
-constexpr int64_t expiry_command_timeout_ms = 5'000;
 constexpr int64_t expiry_check_interval_ms = 86'400'000;
 /// If a check is this late, the server was down or its clock has jumped. Nobody may have had the
 /// time to act on the warning, so it is repeated.
@@ -21,7 +20,7 @@ constexpr int64_t max_expiry_lateness_ms = 3 * expiry_check_interval_ms;
 
 tl::expected<void, refusal> warn_unused_league(const std::string& pyramid, int64_t expires_ms,
                                                const mail::sign_up_emails& emails,
-                                               actors::client& client) {
+                                               entity_client& client) {
   AccountGet question;
   question.set_account(actors::first_administrator(pyramid));
   const auto to = client.ask(std::move(question));
@@ -34,12 +33,11 @@ tl::expected<void, refusal> warn_unused_league(const std::string& pyramid, int64
 
 tl::expected<ExpiryReview, refusal> review_unused_league(const ExpiryRun& request,
                                                          const mail::sign_up_emails& emails,
-                                                         int64_t notice_ms,
-                                                         actors::client& client) {
+                                                         int64_t notice_ms, entity_client& client) {
   const auto is_suspended = is_league_suspended(client, request.pyramid());
   if (!is_suspended)
     return tl::unexpected{is_suspended.error()};
-  const auto now = emails.host.runtime.time().read();
+  const auto now = emails.host.time();
   ExpiryReview review;
   review.set_next_check_ms(now.latest_ms() + std::min(notice_ms, expiry_check_interval_ms));
   if (*is_suspended)
@@ -70,10 +68,8 @@ tl::expected<ExpiryReview, refusal> review_unused_league(const ExpiryRun& reques
 tl::expected<void, refusal> run_expiry(const ExpiryRun& request, const mail::sign_up_emails& emails,
                                        int64_t notice_ms) {
   const auto& host = emails.host;
-  actors::client client{host.system,
-                        host.runtime.routes(),
-                        host.runtime.time(),
-                        {.deadline_ms = expiry_command_timeout_ms}};
+  const auto sender = host.client();
+  auto& client = *sender;
   const auto is_used = host.connect([stop = emails.stop] { return stop.stop_requested(); })
                          .and_then([&](const auto& access) {
                            return is_league_used(*access, client, request.pyramid());
@@ -86,7 +82,7 @@ tl::expected<void, refusal> run_expiry(const ExpiryRun& request, const mail::sig
     spdlog::warn("keeping the league {}, because it cannot be read: {}", request.pyramid(),
                  review.error().text);
     review = ExpiryReview{};
-    review->set_next_check_ms(host.runtime.time().read().latest_ms() + expiry_check_interval_ms);
+    review->set_next_check_ms(host.time().latest_ms() + expiry_check_interval_ms);
   }
   if (!review)
     return tl::unexpected{review.error()};

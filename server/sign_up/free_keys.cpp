@@ -3,6 +3,7 @@
 #include "actors/runtime/entities/tenant_marker.hpp"
 #include "actors/runtime/partitions/storage_refusal.hpp"
 #include "league/names/team_names.hpp"
+#include "nodes/access/league_access.hpp"
 #include "nodes/records/tenant_addresses.hpp"
 #include "touchline/signing.hpp"
 

@@ -1,11 +1,16 @@
 // Chooses the key of a league that signs up.
 #pragma once
 
-#include "nodes/access/league_access.hpp"
+#include "touchline/message.hpp"
 
 #include <string>
 #include <string_view>
+#include <tl/expected.hpp>
 #include <vector>
+
+namespace touchline::nodes {
+class league_access;
+} // namespace touchline::nodes
 
 namespace touchline::server {
 

@@ -6,17 +6,14 @@
 
 namespace touchline::server {
 
-tl::expected<mail_settings, refusal> mail_settings_for(const nodes::task_host& host,
+tl::expected<mail_settings, refusal> mail_settings_for(const effect_host& host,
                                                        mail_settings settings,
                                                        const std::string& pyramid) {
   if (settings.sender_domains.empty() || pyramid == actors::mail_of_no_pyramid)
     return settings;
-  constexpr int64_t timeout_ms = 5'000;
-  actors::client client{
-    host.system, host.runtime.routes(), host.runtime.time(), {.deadline_ms = timeout_ms}};
   HostingGet question;
   question.set_pyramid(pyramid);
-  const auto hosting = client.ask(std::move(question));
+  const auto hosting = host.client()->ask(std::move(question));
   // During an upgrade from 0.3.0, no league has signed up.
   if (!hosting && hosting.error().code != UNSUPPORTED)
     return tl::unexpected{hosting.error()};

@@ -9,11 +9,11 @@
 namespace touchline::mail {
 
 tl::expected<void, refusal> sign_up_emails::send_link(const SignUpMail& request) const {
-  if (host.runtime.time().read().earliest_ms() >= request.expires_ms())
+  if (host.time().earliest_ms() >= request.expires_ms())
     return refuse(CONFLICT, "The link expired before it could be sent.");
   const auto key = host.key();
   if (!key)
-    return try_again("This node has not received the cluster's signing key yet.");
+    return tl::unexpected{key.error()};
   const auto& language = language_tagged(request.language());
   const phrase_parameter site{"site", settings.name};
   letter email;

@@ -3,9 +3,9 @@
 #include "actors/league/season_rules.hpp"
 #include "actors/league/stats_manager/stats_manager.pb.h"
 #include "messages/league/competitions/tables.hpp"
-#include "nodes/records/stored_state.hpp"
 #include "server/history/audit/audit.hpp"
 #include "server/simulation/league_workload.hpp"
+#include "touchline/entity_access.hpp"
 
 namespace touchline::server {
 
@@ -27,10 +27,11 @@ void check_audit(simulated::simulated_cluster& cluster) {
 }
 
 void check_table(simulated::simulated_cluster& cluster, const league_workload& played) {
-  auto state = nodes::read_state_of<actors::StatsManagerState>(
-    cluster.node(1).disk(), "stats-manager/" + played.league() + '/' + played.season());
+  auto state = stored_entities{cluster.node(1).disk()}.state<actors::StatsManagerState>(
+    "stats-manager/" + played.league() + '/' + played.season());
   if (!state || !played.table()) {
-    cluster.report(state ? "The table could not be read:" + played.open_commands() : state.error());
+    cluster.report(state ? "The table could not be read:" + played.open_commands()
+                         : state.error().text.text());
     return;
   }
   auto rules = actors::to_league_rules(state->rules(), state->teams());

@@ -55,7 +55,7 @@ std::optional<std::string> check_transfers(const Transfers& stored, uint64_t pla
 
 } // namespace
 
-tl::expected<void, refusal> check_store(const storage::store& from) {
+tl::expected<void, refusal> check_store(stored_entities from) {
   auto pyramids = audit_store(from);
   if (!pyramids)
     return tl::unexpected{refusal{STORAGE_FAILED, pyramids.error()}};

@@ -4,14 +4,14 @@
 #include "server/shared/reads/season_client.hpp"
 #include "server/shared/settings/pyramid_configuration.hpp"
 #include "server/simulation/pyramid_model.hpp"
-#include "storage/store.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <tl/expected.hpp>
 
 namespace touchline::server {
 
 /// What `audit_store` finds wrong, if anything: what holds at every moment.
-tl::expected<void, refusal> check_store(const storage::store& from);
+tl::expected<void, refusal> check_store(stored_entities from);
 
 /// Reads all teams and transfers and says what is wrong, if anything, after the last season that
 /// the model was told of and before anything of the next one: every squad is the model's, player by

@@ -11,8 +11,6 @@ namespace touchline::actors {
 
 namespace {
 
-constexpr std::string_view tenant_feed_prefix = "tenant/";
-
 uint64_t stream_hash(const std::string& address) {
   return XXH3_64bits(address.data(), address.size());
 }
@@ -53,15 +51,6 @@ void add_range(FeedEvent& change, const std::string& address, uint64_t first, ui
 }
 
 } // namespace
-
-std::string feed_key(std::string_view tenant) {
-  return tenant.empty() ? "cluster" : std::string{tenant_feed_prefix}.append(tenant);
-}
-
-std::string tenant_of_feed(std::string_view key) {
-  return key.starts_with(tenant_feed_prefix) ? std::string{key.substr(tenant_feed_prefix.size())}
-                                             : std::string{};
-}
 
 decided<FeedEvent> feed::decide(const state& own, const FeedExtend& message, const header&) {
   feed_positions positions{own};

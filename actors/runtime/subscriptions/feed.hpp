@@ -1,6 +1,7 @@
 // Feeds, which give the records of many entities one order, and the list of those that are in use.
 #pragma once
 
+#include "messages/runtime/feed_key.hpp"
 #include "messages/runtime/feeds.hpp"
 #include "touchline/entity.hpp"
 
@@ -15,12 +16,6 @@ namespace touchline::actors {
 inline constexpr size_t max_feed_entities = 500'000;
 
 inline constexpr std::string_view wanted_feeds_address = "event-feeds/cluster";
-
-/// The key of a tenant's feed. The feed of the empty tenant has the records of all tenants.
-std::string feed_key(std::string_view tenant);
-
-/// Reverses `feed_key`.
-std::string tenant_of_feed(std::string_view key);
 
 /// The kind "event-feed" of the context "operations". It knows how far it has each stream, so
 /// anybody may tell it the same thing twice, and it adds every record exactly once.

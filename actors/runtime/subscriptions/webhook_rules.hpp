@@ -34,7 +34,4 @@ void add_webhook_delivery(google::protobuf::RepeatedPtrField<WebhookDelivery>& l
 
 void apply_webhook_event(Subscription& own, const WebhookEvent& change);
 
-/// Tells the owner why a webhook was paused automatically.
-phrase webhook_pause_text(const std::string& name, WebhookStatus::Pause pause);
-
 } // namespace touchline::actors

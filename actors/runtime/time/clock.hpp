@@ -7,21 +7,6 @@
 
 namespace touchline::actors {
 
-/// What a clock shows at one instant.
-struct clock_reading {
-  int64_t now_ms = 0;
-  clock_doubt doubt;
-
-  /// The time that has certainly been reached.
-  int64_t earliest_ms() const noexcept { return now_ms - doubt.ahead_ms; }
-
-  /// The time that ordinary timers follow.
-  int64_t plausible_ms() const noexcept { return earliest_ms() + doubt.outage_ms; }
-
-  /// The time that has certainly not been passed.
-  int64_t latest_ms() const noexcept { return now_ms + doubt.behind_ms; }
-};
-
 /// Where time comes from. Thread safe.
 class clock {
 public:

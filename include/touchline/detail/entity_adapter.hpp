@@ -373,6 +373,9 @@ std::vector<uint32_t> handled_numbers_of() {
   return numbers;
 }
 
+/// Only a `decide` that is a template for any message accepts this.
+struct any_other_message {};
+
 template <class Entity>
 consteval bool check_deadline() {
   constexpr bool has_timers = decides_on<Entity, timer_fired>;
@@ -383,10 +386,13 @@ consteval bool check_deadline() {
   static_assert(has_timers || has_handler || !has_state_deadline<Entity>,
                 "The entity has `deadline_ms` but no handler for it. Add: static decided<event> "
                 "decide(const state&, const deadline_passed&, const header&)");
-  static_assert(has_timers || !has_handler || has_state_deadline<Entity>,
+  constexpr bool lacks_deadline
+    = has_handler && !has_state_deadline<Entity> && !decides_on<Entity, any_other_message>;
+  static_assert(has_timers || !lacks_deadline,
                 "The entity handles deadline_passed but has no deadline. Add: static int64_t "
                 "deadline_ms(const state&)");
-  return has_timers ? !wakes_by_deadline<Entity> : has_handler == has_state_deadline<Entity>;
+  return has_timers ? !wakes_by_deadline<Entity>
+                    : !lacks_deadline && (has_handler || !has_state_deadline<Entity>);
 }
 
 template <class Entity>

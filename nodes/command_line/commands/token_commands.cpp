@@ -5,7 +5,7 @@
 #include "nodes/access/league_session.hpp"
 #include "nodes/command_line/standard_output.hpp"
 #include "nodes/records/flow_text.hpp"
-#include "nodes/reports/text_table.hpp"
+#include "text/text_table.hpp"
 #include "touchline/signing.hpp"
 
 #include <fmt/format.h>

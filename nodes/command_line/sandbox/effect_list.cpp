@@ -1,7 +1,7 @@
 #include "nodes/command_line/sandbox/effect_list.hpp"
 
 #include "nodes/command_line/sandbox/email_text.hpp"
-#include "nodes/reports/text_table.hpp"
+#include "text/text_table.hpp"
 
 #include <algorithm>
 

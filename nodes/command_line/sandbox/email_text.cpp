@@ -1,6 +1,6 @@
 #include "nodes/command_line/sandbox/email_text.hpp"
 
-#include "nodes/reports/text_table.hpp"
+#include "text/text_table.hpp"
 
 #include <sodium.h>
 #include <strings.h>

@@ -107,11 +107,11 @@ caf::telemetry::int_gauge* feed_worker::lag_series(const std::string& feed,
     labels = {};
   auto& series = lags_[labels];
   if (!series)
-    series = host_.system.metrics()
-               .gauge_family("touchline", "subscription-lag", {"subscription", "tenant"},
-                             "Records that a subscription has not acknowledged.")
-               ->get_or_add({{"subscription", labels.second},
-                             {"tenant", actors::tenant_of_feed(labels.first)}});
+    series
+      = host_.system.metrics()
+          .gauge_family("touchline", "subscription-lag", {"subscription", "tenant"},
+                        "Records that a subscription has not acknowledged.")
+          ->get_or_add({{"subscription", labels.second}, {"tenant", tenant_of_feed(labels.first)}});
   return series;
 }
 

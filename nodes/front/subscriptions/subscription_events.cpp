@@ -46,10 +46,10 @@ public:
       filter_{std::move(filter)},
       positions_{positions},
       history_end_{subscription.history_end()},
-      has_one_tenant_{!actors::tenant_of_feed(feed).empty()},
+      has_one_tenant_{!tenant_of_feed(feed).empty()},
       hook_{subscription.webhook()} {
     if (hook_.has_chat())
-      writer_ = hooks.make_chat_writer(actors::tenant_of_feed(feed), hook_.chat().language(),
+      writer_ = hooks.make_chat_writer(tenant_of_feed(feed), hook_.chat().language(),
                                        hook_.chat().topic());
   }
 

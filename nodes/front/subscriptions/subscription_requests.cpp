@@ -108,7 +108,7 @@ tl::expected<subscription_query, problem> read_subscription_query(
       return wrong_subscription(fmt::format("The parameter {} must be a whole number.", name),
                                 name);
   }
-  out.feed = actors::feed_key(out.tenant);
+  out.feed = feed_key(out.tenant);
   return check_subscriber(*x.holder, out.tenant).map([&out] { return std::move(out); });
 }
 

@@ -58,7 +58,7 @@ public:
   }
 
   int64_t run(const webhook_watch& watch) {
-    if (services_.hooks.holds_webhooks(std::string{actors::tenant_of_feed(id_.feed)}))
+    if (services_.hooks.holds_webhooks(std::string{tenant_of_feed(id_.feed)}))
       return webhook_held_rest_ms;
     SubscriptionGet question;
     question.set_feed(id_.feed);
@@ -76,7 +76,7 @@ public:
     const auto owner = current_rights(found->owner());
     if (!owner && owner.error() != NOT_FOUND)
       return webhook_idle_rest_ms;
-    if (!owner || !policy().sees_all(*owner, actors::tenant_of_feed(id_.feed))) {
+    if (!owner || !policy().sees_all(*owner, tenant_of_feed(id_.feed))) {
       report_.set_lacks_rights(true);
       report_.set_lacks_owner(!owner);
       return finish(false);
@@ -99,13 +99,12 @@ public:
   }
 
   std::optional<WebhookDelivery> test(const Webhook& hook) {
-    const auto data
-      = nlohmann::json{{"name", id_.name}, {"tenant", actors::tenant_of_feed(id_.feed)}};
+    const auto data = nlohmann::json{{"name", id_.name}, {"tenant", tenant_of_feed(id_.feed)}};
     auto event = make_cloud_event(0, "test_" + random_webhook_id(), "webhook.test", id_.name,
                                   time_.now_ms(), data.dump());
     if (hook.has_chat())
       if (const auto writer = services_.hooks.make_chat_writer(
-            actors::tenant_of_feed(id_.feed), hook.chat().language(), hook.chat().topic()))
+            tenant_of_feed(id_.feed), hook.chat().language(), hook.chat().topic()))
         event.json = chat_message(hook.chat().service(), {writer->test_sentence()}, *writer);
     auto out = call(hook, event);
     report_.set_is_test(true);

@@ -46,8 +46,7 @@ std::string new_webhook_secret() {
 }
 
 std::vector<std::string> signature_headers(const WebhookSecrets& secrets, const std::string& id,
-                                           const actors::clock_reading& time,
-                                           const std::string& body) {
+                                           const clock_reading& time, const std::string& body) {
   constexpr int64_t ms_per_second = 1'000;
   const auto timestamp = std::to_string(time.now_ms / ms_per_second);
   const auto content = id + '.' + timestamp + '.' + body;

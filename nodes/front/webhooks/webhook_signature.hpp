@@ -16,7 +16,6 @@ std::string new_webhook_secret();
 /// The header lines webhook-id, webhook-timestamp and webhook-signature for a body. The previous
 /// secret signs too, until its end has certainly been reached.
 std::vector<std::string> signature_headers(const WebhookSecrets& secrets, const std::string& id,
-                                           const actors::clock_reading& time,
-                                           const std::string& body);
+                                           const clock_reading& time, const std::string& body);
 
 } // namespace touchline::front

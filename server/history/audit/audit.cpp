@@ -474,19 +474,19 @@ void audit_carried_money(const std::vector<nodes::open_step>& open,
 
 } // namespace
 
-tl::expected<std::vector<pyramid_audit>, std::string> audit_store(const storage::store& from) {
-  auto open = nodes::read_open_steps(from);
+tl::expected<std::vector<pyramid_audit>, std::string> audit_store(stored_entities from) {
+  auto open = nodes::read_open_steps(from.store());
   return open ? audit_store(from, *open) : tl::unexpected{open.error().text + '.'};
 }
 
 tl::expected<std::vector<pyramid_audit>, std::string> audit_store(
-  const storage::store& from, const std::vector<nodes::open_step>& open) {
-  const auto entities = list_entities(from);
+  stored_entities from, const std::vector<nodes::open_step>& open) {
+  const auto entities = list_entities(from.store());
   if (!entities)
     return tl::unexpected{entities.error()};
   return audit_states(
-    [&from](const std::string& address) { return nodes::read_state(from, address); }, *entities,
-    open);
+    [&from](const std::string& address) { return nodes::read_state(from.store(), address); },
+    *entities, open);
 }
 
 tl::expected<std::vector<pyramid_audit>, std::string> audit_states(

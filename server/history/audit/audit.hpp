@@ -2,7 +2,7 @@
 // stopped. Reads the store and changes nothing.
 #pragma once
 
-#include "storage/store.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <tl/expected.hpp>
 
@@ -75,11 +75,11 @@ struct pyramid_audit {
 /// money lost or made; each cup's teams known, and its matches as its bracket needs them.
 /// What a message that is on its way will change is not held against anyone.
 /// Fails with one sentence when the store cannot be read.
-tl::expected<std::vector<pyramid_audit>, std::string> audit_store(const storage::store& from);
+tl::expected<std::vector<pyramid_audit>, std::string> audit_store(stored_entities from);
 
 /// The same for who knows already what is on its way: `open` is `read_open_steps` of the store.
 tl::expected<std::vector<pyramid_audit>, std::string> audit_store(
-  const storage::store& from, const std::vector<nodes::open_step>& open);
+  stored_entities from, const std::vector<nodes::open_step>& open);
 
 /// Gives the saved state of the entity at an address, which is empty if there is none.
 using audit_source = std::function<tl::expected<std::string, std::string>(const std::string&)>;

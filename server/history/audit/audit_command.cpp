@@ -1,11 +1,13 @@
+#include "server/history/audit/audit_command.hpp"
+
 #include "nodes/access/league_access.hpp"
 #include "nodes/access/membership_report.hpp"
 #include "nodes/access/open_access.hpp"
 #include "nodes/cluster/health/troubles.hpp"
 #include "nodes/cluster/replicas/log_conflicts.hpp"
+#include "nodes/command_line/command_line.hpp"
 #include "nodes/records/stored_flows.hpp"
 #include "server/history/audit/audit.hpp"
-#include "server/program/league_command_line.hpp"
 #include "text/counted.hpp"
 
 #include <algorithm>

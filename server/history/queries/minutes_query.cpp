@@ -62,7 +62,9 @@ query_result<MinutesGet> list_minutes(const MinutesGet& asked, const league_quer
     return refuse(NOT_FOUND,
                   phrase("route.season-not-found", "{division, division} has no {season} season.",
                          {{"division", asked.league()}, {"season", asked.season()}}));
-  auto page = exists ? read_minutes(reader, address, *wanted) : tl::unexpected{exists.error()};
+  if (!exists)
+    return refuse(UNAVAILABLE, front::records_unavailable());
+  auto page = read_minutes(reader, address, *wanted);
   const std::string pyramid{pyramid_of(asked.league())};
   const auto rules = query.services.published.wait_for_league(pyramid);
   const bool is_filtered = !sees_all(query.who, pyramid);

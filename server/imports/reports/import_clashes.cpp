@@ -11,7 +11,7 @@ namespace touchline::server {
 
 namespace {
 
-std::vector<Clash> previewed_clashes(nodes::league_access& access, const season_update& update,
+std::vector<Clash> previewed_clashes(entity_access& access, const season_update& update,
                                      changed_matches changed) {
   auto focus = focus_on(changed);
   for (const auto& x : update.merged) {
@@ -31,7 +31,7 @@ std::vector<Clash> previewed_clashes(nodes::league_access& access, const season_
 
 } // namespace
 
-void add_clash_notes(nodes::league_access& access, season_update& update, bool is_preview) {
+void add_clash_notes(entity_access& access, season_update& update, bool is_preview) {
   auto& report = update.report;
   const auto is_undo = update.record.import().empty();
   if (!report.questions.empty() || (!is_undo && report.new_matches.empty() && report.moved.empty()))

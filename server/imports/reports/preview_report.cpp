@@ -5,11 +5,11 @@
 #include "league/files/tables/column_names.hpp"
 #include "league/files/tables/written_score.hpp"
 #include "messages/league/matches/match_rules.hpp"
-#include "nodes/reports/text_table.hpp"
 #include "server/imports/reports/report_phrases.hpp"
 #include "server/imports/reports/row_account.hpp"
 #include "server/imports/reports/update_text.hpp"
 #include "text/output_format.hpp"
+#include "text/text_table.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -72,7 +72,7 @@ bool is_about_storing(league::topic about) {
 
 } // namespace
 
-void add_reading(CLI::App& command, league_arguments& args) {
+void add_reading(CLI::App& command, reading_arguments& args) {
   command.add_option(
     "--name", args.choice.reading.name,
     "Name of the division and season, such as \"Sunday League 2026/27\" (default: from the file)");
@@ -87,7 +87,7 @@ void add_reading(CLI::App& command, league_arguments& args) {
   command.get_option("--times")->check(CLI::IsMember({"afternoon", "written"}));
 }
 
-void add_storing(CLI::App& command, league_arguments& args) {
+void add_storing(CLI::App& command, reading_arguments& args) {
   for (const auto& option : import_options())
     if (is_about_storing(option.about))
       add_topic(command, option, args.choice);
@@ -97,7 +97,7 @@ void add_storing(CLI::App& command, league_arguments& args) {
     [&args](const std::string& text) { return add_team_answer(text, args.choice); });
 }
 
-void add_deductions(CLI::App& command, league_arguments& args) {
+void add_deductions(CLI::App& command, reading_arguments& args) {
   command
     .add_option("--deduct", args.deductions,
                 "Deduct points from a team, as TEAM=POINTS (repeatable)")
@@ -107,7 +107,7 @@ void add_deductions(CLI::App& command, league_arguments& args) {
 }
 
 // The last equals sign counts, as a name may have one.
-bool parse_deductions(league_arguments& args) {
+bool parse_deductions(reading_arguments& args) {
   for (auto& text : args.deductions) {
     auto equals = text.rfind('=');
     int points = 0;
@@ -130,7 +130,7 @@ void allow_rules_file(CLI::App& command) {
     "of rules (default: the country in the file name, as in en.1.json, otherwise standard)");
 }
 
-bool parse_rules(league_arguments& args) {
+bool parse_rules(reading_arguments& args) {
   auto& chosen = args.choice.rules.rule_set;
   if (chosen.find_first_of("./") == std::string::npos)
     return true;

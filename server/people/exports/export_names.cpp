@@ -4,7 +4,7 @@
 #include "actors/league/pyramid/league_description.hpp"
 #include "messages/league/privacy/disclosure.hpp"
 #include "messages/league/pyramid.hpp"
-#include "nodes/records/stored_state.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <map>
 
@@ -108,12 +108,11 @@ private:
 
 } // namespace
 
-std::string league_name(const storage::store& from, place_reader& places) {
+std::string league_name(stored_entities from, place_reader& places) {
   const auto& pyramid = places.directory().tenants.front();
-  const auto league
-    = actors::league_of(nodes::read_state_of<actors::PyramidState>(from, "pyramid/" + pyramid)
-                          .value_or(actors::PyramidState{}),
-                        pyramid);
+  const auto league = actors::league_of(
+    from.state<actors::PyramidState>("pyramid/" + pyramid).value_or(actors::PyramidState{}),
+    pyramid);
   const auto& name = league.settings().name();
   return name.empty() ? key_names{places}.first_competition() : name;
 }

@@ -8,7 +8,7 @@
 namespace touchline::people {
 
 /// A league that was never described goes by the name of its first competition.
-std::string league_name(const storage::store& from, place_reader& places);
+std::string league_name(stored_entities from, place_reader& places);
 
 /// Adds `names` to those of an export's records that contain keys. By field, `names`
 /// has the name of a team or competition, the `home` and `away` teams of a match, or a text that

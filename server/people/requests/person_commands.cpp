@@ -2,8 +2,8 @@
 
 #include "actors/runtime/time/clock.hpp"
 #include "nodes/access/open_access.hpp"
+#include "nodes/command_line/command_line.hpp"
 #include "nodes/configuration/whole_file.hpp"
-#include "nodes/reports/text_table.hpp"
 #include "server/people/exports/person_export.hpp"
 #include "server/people/mentioned_people.hpp"
 #include "server/people/mentions.hpp"
@@ -11,6 +11,7 @@
 #include "server/shared/formats/email_language.hpp"
 #include "storage/private_files.hpp"
 #include "text/program_name.hpp"
+#include "text/text_table.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

@@ -1,8 +1,8 @@
 // person list, show, export and erase.
 #pragma once
 
-#include "nodes/command_line/command_line.hpp"
 #include "server/people/people_directory.hpp"
+#include "server/shared/terminal/command_setup.hpp"
 
 #include <string>
 #include <vector>
@@ -28,7 +28,7 @@ struct person_arguments {
   bool is_confirmed = false;
 };
 
-void add_person_commands(CLI::App& app, nodes::arguments& args, nodes::chosen_command& chosen);
+void add_person_commands(CLI::App& app, nodes::arguments& args, command_action& chosen);
 
 /// The one person whom the options mean. NOT_FOUND for nobody, and CONFLICT with a list for
 /// several.

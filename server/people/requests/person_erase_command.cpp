@@ -2,6 +2,7 @@
 #include "actors/runtime/partitions/storage_refusal.hpp"
 #include "messages/runtime/person_matcher.hpp"
 #include "messages/runtime/revision.hpp"
+#include "nodes/access/common_options.hpp"
 #include "nodes/access/league_session.hpp"
 #include "nodes/access/node_request.hpp"
 #include "nodes/access/open_access.hpp"
@@ -64,7 +65,7 @@ tl::expected<people::person, refusal> person_to_erase(const people::people_direc
 tl::expected<people::erasure_request, refusal> request_of(const person_arguments& args) {
   return people::choices_of(args.keep, args.remove_name, args.remove).map([&args](auto choices) {
     people::erasure_request request{.also = args.also, .choices = std::move(choices)};
-    request.by.from = nodes::command_line_origin;
+    request.by.from = command_line_origin;
     return request;
   });
 }

@@ -290,14 +290,14 @@ void keep_remaining(const LeagueSeason& season, Calendar& calendar) {
 }
 
 /// The latest season before this one that any division has; empty for none.
-tl::expected<std::string, refusal> season_before(nodes::league_access& access,
+tl::expected<std::string, refusal> season_before(entity_access& access,
                                                  const LeagueSeason& season) {
   std::string latest;
   for (const auto& division : season.league().divisions()) {
     std::vector keys{division.league()};
     keys.insert(keys.end(), division.former_keys().begin(), division.former_keys().end());
     for (const auto& key : keys) {
-      const auto known = newest_seasons_of(access.store(), key, 1, season.season());
+      const auto known = newest_seasons_of(access.stored(), key, 1, season.season());
       if (!known)
         return tl::unexpected{refusal{UNAVAILABLE, league_unreadable()}};
       for (const auto& x : *known)
@@ -349,8 +349,7 @@ Calendar calendar_after(const LeagueSeason& before, const LeagueSeason& season, 
   return calendar;
 }
 
-tl::expected<Calendar, refusal> propose_calendar(nodes::league_access& access,
-                                                 const std::string& pyramid,
+tl::expected<Calendar, refusal> propose_calendar(entity_access& access, const std::string& pyramid,
                                                  const std::string& season) {
   const auto wanted = read_league_season(access, pyramid, season);
   if (!wanted)

@@ -3,7 +3,7 @@
 
 #include "messages/league/matches/schedules.hpp"
 #include "messages/runtime/error.hpp"
-#include "nodes/access/league_access.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <tl/expected.hpp>
 
@@ -23,8 +23,7 @@ Calendar calendar_after(const LeagueSeason& before, const LeagueSeason& season, 
 
 /// The working calendar of a season, or one from the latest earlier season if that has no dates.
 /// Empty when there is nothing to go by. Blocks.
-tl::expected<Calendar, refusal> propose_calendar(nodes::league_access& access,
-                                                 const std::string& pyramid,
+tl::expected<Calendar, refusal> propose_calendar(entity_access& access, const std::string& pyramid,
                                                  const std::string& season);
 
 } // namespace touchline::server

@@ -7,6 +7,7 @@
 #include "league/timetable/match_grid.hpp"
 #include "league/timetable/robinx.hpp"
 #include "league/timetable/season_draft.hpp"
+#include "nodes/command_line/command_line.hpp"
 #include "nodes/command_line/serving/end_signals.hpp"
 #include "nodes/command_line/standard_output.hpp"
 #include "nodes/configuration/whole_file.hpp"

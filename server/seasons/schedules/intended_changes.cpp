@@ -3,8 +3,7 @@
 #include "messages/league/competitions/cups.hpp"
 #include "messages/league/matches/calendars.hpp"
 #include "messages/runtime/text.hpp"
-#include "server/shared/reads/season_client.hpp"
-#include "touchline/signing.hpp"
+#include "server/shared/reads/optional_reads.hpp"
 
 #include <algorithm>
 #include <set>
@@ -13,9 +12,9 @@ namespace touchline::server {
 
 namespace {
 
-template <class Reply, class Command>
-tl::expected<Reply, refusal> preview_in(nodes::league_access& access, const LeagueSeason& season,
-                                        Command command) {
+template <class Command>
+tl::expected<reply_of<Command>, refusal> preview_in(entity_access& access,
+                                                    const LeagueSeason& season, Command command) {
   // The caller's rights were checked for this league only.
   if (std::ranges::none_of(season.divisions(), [&command](const LeagueSeason::Entry& x) {
         return x.division().league() == command.league();
@@ -26,17 +25,7 @@ tl::expected<Reply, refusal> preview_in(nodes::league_access& access, const Leag
                                 {{"key", excerpt(command.league())}})}};
   command.set_season(season.season());
   command.set_preview(true);
-  // A command with an earlier ID would get its earlier reply.
-  constexpr size_t id_bytes = 16;
-  season_client client{access};
-  Reply out;
-  client.post("preview/" + random_hex(id_bytes), std::move(command), [&](const answer& x) {
-    if (!x.ok())
-      client.fail({x.code, x.text});
-    else if (!out.ParseFromString(x.body))
-      client.fail({DAMAGED, "The preview could not be parsed."});
-  });
-  return client.finish().map([&out] { return std::move(out); });
+  return league_client(access)->ask(std::move(command));
 }
 
 std::optional<phrase> check_intended(const RearrangeRequest& asked) {
@@ -56,7 +45,7 @@ std::optional<phrase> check_intended(const RearrangeRequest& asked) {
 
 } // namespace
 
-tl::expected<intended_changes, refusal> preview_intended(nodes::league_access& access,
+tl::expected<intended_changes, refusal> preview_intended(entity_access& access,
                                                          const LeagueSeason& season,
                                                          const RearrangeRequest& asked) {
   if (auto wrong = check_intended(asked))
@@ -66,14 +55,14 @@ tl::expected<intended_changes, refusal> preview_intended(nodes::league_access& a
     FixturesChange command;
     command.set_league(x.league());
     *command.mutable_matches() = x.matches();
-    const auto reply = preview_in<ChangedMatches>(access, season, std::move(command));
+    const auto reply = preview_in(access, season, std::move(command));
     if (!reply)
       return tl::unexpected{reply.error()};
     out.changed.insert(out.changed.end(), reply->matches().begin(), reply->matches().end());
   }
   if (!asked.has_draw())
     return out;
-  const auto cup = preview_in<Cup>(access, season, asked.draw());
+  const auto cup = preview_in(access, season, asked.draw());
   if (!cup)
     return tl::unexpected{cup.error()};
   for (const auto& x : cup->matches()) {

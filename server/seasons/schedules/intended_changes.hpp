@@ -3,7 +3,7 @@
 
 #include "messages/league/matches/schedules.hpp"
 #include "messages/runtime/error.hpp"
-#include "nodes/access/league_access.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <tl/expected.hpp>
 
@@ -19,7 +19,7 @@ struct intended_changes {
 };
 
 /// Asks the competitions for previews, and passes on their refusals. Nothing is stored. Blocks.
-tl::expected<intended_changes, refusal> preview_intended(nodes::league_access& access,
+tl::expected<intended_changes, refusal> preview_intended(entity_access& access,
                                                          const LeagueSeason& season,
                                                          const RearrangeRequest& asked);
 

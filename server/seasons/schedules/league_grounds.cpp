@@ -131,7 +131,7 @@ void add_other_division(const LeagueSeason& season, const LeagueSeason::Entry& e
 
 } // namespace
 
-tl::expected<wished_season, refusal> read_wished_season(nodes::league_access& access,
+tl::expected<wished_season, refusal> read_wished_season(entity_access& access,
                                                         const std::string& league,
                                                         const std::string& season) {
   auto whole = read_league_season(access, std::string{pyramid_of(league)}, season,

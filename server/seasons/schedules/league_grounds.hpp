@@ -3,8 +3,8 @@
 #pragma once
 
 #include "messages/runtime/error.hpp"
-#include "nodes/access/league_access.hpp"
 #include "server/seasons/schedules/wished_list.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <tl/expected.hpp>
 
@@ -14,7 +14,7 @@ namespace touchline::server {
 
 /// Reads the division with its league's grounds, calendar and other divisions. Blocks. A league or
 /// a season that does not exist yet is not an error.
-tl::expected<wished_season, refusal> read_wished_season(nodes::league_access& access,
+tl::expected<wished_season, refusal> read_wished_season(entity_access& access,
                                                         const std::string& league,
                                                         const std::string& season);
 

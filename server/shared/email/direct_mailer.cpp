@@ -14,7 +14,7 @@ tl::expected<void, refusal> direct_mailer::send(letter email,
     email.from_address = settings.from;
   }
   email.id += settings.from.substr(settings.from.rfind('@'));
-  email.date = date_text(host.runtime.time().now_ms(), {});
+  email.date = date_text(host.time().now_ms, {});
   email.language = language_tag;
   email.translation_note = language_tagged(language_tag).translation_note();
   const auto sent = smtp_connection{settings, [this] { return stop.stop_requested(); }}.send(email);

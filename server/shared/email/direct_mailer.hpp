@@ -1,7 +1,7 @@
 // Emails to people who have no account, and so are in no league's queue.
 #pragma once
 
-#include "nodes/command_line/serving/background_tasks.hpp"
+#include "server/shared/effects/effect_host.hpp"
 #include "server/shared/email/letter.hpp"
 #include "server/shared/email/mail_metrics.hpp"
 #include "server/shared/settings/mail_settings.hpp"
@@ -17,7 +17,7 @@ struct direct_mailer {
   /// CONFLICT. An email without a sender comes from the server.
   tl::expected<void, refusal> send(letter email, const std::string& language_tag) const;
 
-  const nodes::task_host& host;
+  const server::effect_host& host;
   const server::mail_settings& settings;
   const mail_metrics& metrics;
   std::stop_token stop;

@@ -1,11 +1,11 @@
 #include "server/shared/email/league_news.hpp"
 
 #include "actors/league/league_accounts/account_mail.hpp"
-#include "actors/runtime/subscriptions/feed.hpp"
 #include "messages/league/competitions/cup_links.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/league/site/notices.hpp"
+#include "messages/runtime/feed_key.hpp"
 
 #include <algorithm>
 
@@ -36,15 +36,13 @@ const Reply* league_news::ask(const Message& message) {
   // Each further question would wait for its own timeout.
   if (!failure_.empty())
     return nullptr;
-  const auto x = client_.ask("mail/read", message);
-  auto out = std::make_unique<Reply>();
+  auto reply = client_.ask(message, "mail/read");
   // A node of the previous version knows neither leagues nor grounds.
-  if (x.code == NOT_FOUND || x.code == UNSUPPORTED) {
-    out.reset();
-  } else if (!x.ok() || !out->ParseFromString(x.body)) {
-    failure_ = "The league's data could not be read: " + x.text;
+  if (!reply && reply.error().code != NOT_FOUND && reply.error().code != UNSUPPORTED) {
+    failure_ = "The league's data could not be read: " + reply.error().text;
     return nullptr;
   }
+  auto out = reply ? std::make_unique<Reply>(std::move(*reply)) : nullptr;
   const auto* found = out.get();
   answers_.emplace(std::move(question), std::move(out));
   return found;
@@ -85,7 +83,7 @@ const Retention& league_news::retention(const std::string& pyramid) {
 
 const Subscription* league_news::subscription(const std::string& pyramid, const std::string& name) {
   SubscriptionGet get;
-  get.set_feed(actors::feed_key(pyramid));
+  get.set_feed(feed_key(pyramid));
   get.set_name(name);
   return ask<Subscription>(get);
 }

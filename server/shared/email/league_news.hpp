@@ -2,7 +2,6 @@
 #pragma once
 
 #include "actors/league/cups/cup_model.hpp"
-#include "actors/runtime/client.hpp"
 #include "messages/league/administration/leagues.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/clubs/transfers.hpp"
@@ -16,6 +15,7 @@
 #include "messages/league/privacy/retention.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/subscriptions.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <cstdint>
 #include <map>
@@ -33,7 +33,7 @@ public:
   /// League and season.
   using season_key = std::pair<std::string, std::string>;
 
-  explicit league_news(actors::client& client) : client_{client} {}
+  explicit league_news(entity_client& client) : client_{client} {}
 
   /// Empties the cache.
   void forget();
@@ -90,7 +90,7 @@ private:
 
   const FixtureList* first_competition(const std::string& pyramid);
 
-  actors::client& client_;
+  entity_client& client_;
   /// By the question's catalogue number and bytes.
   std::map<std::pair<uint32_t, std::string>, std::unique_ptr<google::protobuf::Message>> answers_;
   std::map<season_key, actors::cup_model> brackets_;

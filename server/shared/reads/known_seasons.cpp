@@ -1,8 +1,10 @@
 #include "server/shared/reads/known_seasons.hpp"
 
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
+#include "actors/runtime/partitions/storage_refusal.hpp"
 #include "messages/runtime/record.pb.h"
-#include "nodes/records/stored_state.hpp"
+#include "storage/store.hpp"
+#include "touchline/entity_access.hpp"
 
 namespace touchline::server {
 
@@ -17,19 +19,19 @@ constexpr std::size_t max_season_keys = 10'000;
 
 } // namespace
 
-storage::result<bool> has_season(const storage::store& from, const std::string& address) {
+tl::expected<bool, refusal> has_season(stored_entities from, const std::string& address) {
   auto last = from.last_position(address);
   if (!last)
     return tl::unexpected{last.error()};
   // The newest fact says it.
   for (auto position = *last; position > 0; --position) {
     if (*last - position >= max_silent_records) {
-      const auto state = nodes::read_state_of<actors::FixtureManagerState>(from, address);
+      const auto state = from.state<actors::FixtureManagerState>(address);
       return !state || !state->teams().empty();
     }
-    auto bytes = from.read_record(address, position);
+    auto bytes = from.store().read_record(address, position);
     if (!bytes)
-      return tl::unexpected{bytes.error()};
+      return tl::unexpected{actors::to_refusal(bytes.error())};
     Record record;
     if (!*bytes || !record.ParseFromString(**bytes))
       return true;
@@ -41,8 +43,9 @@ storage::result<bool> has_season(const storage::store& from, const std::string& 
   return false;
 }
 
-storage::result<std::vector<std::string>> seasons_of(const storage::store& from,
-                                                     const std::string& league, std::size_t limit) {
+tl::expected<std::vector<std::string>, refusal> seasons_of(stored_entities from,
+                                                           const std::string& league,
+                                                           std::size_t limit) {
   const auto prefix = "fixture-manager/" + league + '/';
   auto addresses = from.addresses(prefix, {}, limit);
   if (!addresses)
@@ -58,8 +61,8 @@ storage::result<std::vector<std::string>> seasons_of(const storage::store& from,
   return out;
 }
 
-storage::result<std::vector<std::string>> season_keys_of(const storage::store& from,
-                                                         const std::string& league) {
+tl::expected<std::vector<std::string>, refusal> season_keys_of(stored_entities from,
+                                                               const std::string& league) {
   const auto prefix = "fixture-manager/" + league + '/';
   auto keys = from.addresses(prefix, {}, max_season_keys);
   if (keys)
@@ -68,10 +71,10 @@ storage::result<std::vector<std::string>> season_keys_of(const storage::store& f
   return keys;
 }
 
-storage::result<std::vector<std::string>> newest_seasons_of(const storage::store& from,
-                                                            const std::string& league,
-                                                            std::size_t count,
-                                                            const std::string& before) {
+tl::expected<std::vector<std::string>, refusal> newest_seasons_of(stored_entities from,
+                                                                  const std::string& league,
+                                                                  std::size_t count,
+                                                                  const std::string& before) {
   const auto prefix = "fixture-manager/" + league + '/';
   auto keys = season_keys_of(from, league);
   if (!keys)

@@ -2,7 +2,7 @@
 // only asked for.
 #pragma once
 
-#include "storage/store.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <string>
 #include <vector>
@@ -10,21 +10,22 @@
 namespace touchline::server {
 
 /// Whether the fixture manager at an address has a season.
-storage::result<bool> has_season(const storage::store& from, const std::string& address);
+tl::expected<bool, refusal> has_season(stored_entities from, const std::string& address);
 
 /// The seasons of a league by key, the newest last, of at most `limit` addresses.
-storage::result<std::vector<std::string>> seasons_of(const storage::store& from,
-                                                     const std::string& league, std::size_t limit);
+tl::expected<std::vector<std::string>, refusal> seasons_of(stored_entities from,
+                                                           const std::string& league,
+                                                           std::size_t limit);
 
 /// The keys under which a league has records, in order. Some may have no season: see `has_season`.
-storage::result<std::vector<std::string>> season_keys_of(const storage::store& from,
-                                                         const std::string& league);
+tl::expected<std::vector<std::string>, refusal> season_keys_of(stored_entities from,
+                                                               const std::string& league);
 
 /// The newest `count` seasons of a league, the newest last. Only those with a key less than
 /// `before`, unless that is empty. It reads no records of older seasons.
-storage::result<std::vector<std::string>> newest_seasons_of(const storage::store& from,
-                                                            const std::string& league,
-                                                            std::size_t count,
-                                                            const std::string& before = {});
+tl::expected<std::vector<std::string>, refusal> newest_seasons_of(stored_entities from,
+                                                                  const std::string& league,
+                                                                  std::size_t count,
+                                                                  const std::string& before = {});
 
 } // namespace touchline::server

@@ -1,25 +1,48 @@
 // A series of reads, any of which may find nothing.
 #pragma once
 
-#include "server/shared/reads/season_client.hpp"
+#include "messages/runtime/error.hpp"
+#include "messages/runtime/header.hpp"
+#include "messages/runtime/message_type.hpp"
+#include "touchline/entity_access.hpp"
 
+#include <functional>
+#include <memory>
 #include <optional>
+#include <string>
 
 namespace touchline::server {
+
+/// The body of an answer, or its refusal.
+template <class Reply>
+tl::expected<Reply, refusal> parse_reply(const answer& reply) {
+  Reply body;
+  if (!reply.ok())
+    return tl::unexpected{refusal{reply.code, reply.text}};
+  if (!body.ParseFromString(reply.body))
+    return tl::unexpected{
+      refusal{DAMAGED, "The reply to " + body.GetTypeName() + " could not be parsed."}};
+  return body;
+}
+
+/// A client for the server's own reads and previews.
+inline std::unique_ptr<entity_client> league_client(entity_access& access) {
+  constexpr std::chrono::seconds timeout{30};
+  return access.client({{.account = {}, .from = std::string{command_line_origin}}, timeout});
+}
 
 /// Belongs to one thread. After the first failure, later reads give empty answers.
 class optional_reads {
 public:
-  explicit optional_reads(nodes::league_access& access) : access_{access}, client_{access} {}
+  explicit optional_reads(entity_access& access)
+    : access_{access},
+      client_{league_client(access)} {}
 
   /// Answers the read with a number of the catalogue. Blocks.
   using source = std::function<answer(uint32_t, std::shared_ptr<const google::protobuf::Message>)>;
 
   /// Reads from `from` instead of the leaders.
-  optional_reads(nodes::league_access& access, source from)
-    : access_{access},
-      client_{access},
-      source_{std::move(from)} {}
+  optional_reads(entity_access& access, source from) : access_{access}, source_{std::move(from)} {}
 
   /// An empty answer if the subject does not exist, if the caller may not see it, or if the cluster
   /// does not take the message until its upgrade is finished.
@@ -29,7 +52,7 @@ public:
       return {};
     auto reply = source_ ? parse_reply<Reply>(source_(
                    number_of<Message>, std::make_shared<const Message>(std::move(question))))
-                         : client_.read<Reply>(std::move(question));
+                         : client_->ask(std::move(question));
     if (reply)
       return std::move(*reply);
     if (const auto code = reply.error().code;
@@ -54,14 +77,15 @@ public:
     return read<Reply>(std::move(question));
   }
 
-  nodes::league_access& access() const noexcept { return access_; }
+  entity_access& access() const noexcept { return access_; }
 
   /// The first read that failed for another reason.
   const std::optional<refusal>& failure() const noexcept { return failure_; }
 
 private:
-  nodes::league_access& access_;
-  season_client client_;
+  entity_access& access_;
+  /// Null if there is a source.
+  std::unique_ptr<entity_client> client_;
   source source_;
   std::optional<refusal> failure_;
 };

@@ -17,7 +17,7 @@
 #include "messages/runtime/calls.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/records/stored_state.hpp"
-#include "nodes/records/stream_folds.hpp"
+#include "server/shared/reads/stream_folds.hpp"
 
 #include <algorithm>
 #include <vector>
@@ -40,7 +40,7 @@ void add_to_career(const Player& player, const std::string& team, player_careers
 /// A transfer counts once the seller has released the player, because a request can name anybody.
 /// The buyer counts from the record that lets it sign, which is committed before it shows them.
 void add_transfers(const Record& record, player_careers& out) {
-  for (const auto& event : nodes::events_in<actors::TransferManagerEvent>(record))
+  for (const auto& event : events_in<actors::TransferManagerEvent>(record))
     add_to_career(event.confirmed().player(), event.confirmed().team(), out);
   for (const auto& sent : record.outgoing()) {
     EntityReply reply;
@@ -67,7 +67,7 @@ std::vector<const Player*> players_in(const actors::TeamEvent& event) {
 }
 
 void add_merges(const Record& record, actors::PeopleState& out) {
-  for (const auto& event : nodes::events_in<actors::PeopleEvent>(record))
+  for (const auto& event : events_in<actors::PeopleEvent>(record))
     if (event.has_merged() || event.has_split())
       actors::people_register::apply(out, event);
 }
@@ -96,7 +96,7 @@ void add_account_changes(const Record& record, account_facts& out) {
   auto& listed = out.history.listed;
   auto& until_ms = out.history.revoked_until_ms;
   bool is_signed_out = false;
-  for (const auto& event : nodes::events_in<actors::IdentityEvent>(record)) {
+  for (const auto& event : events_in<actors::IdentityEvent>(record)) {
     actors::identity::apply(out.account, event);
     is_signed_out = is_signed_out || signs_out_everywhere(event);
     if (event.has_created() || event.has_invited())
@@ -130,7 +130,7 @@ bool session_history::is_revoked(int64_t issued_ms) const {
 }
 
 void add_copied_reasons(const Record& record, copied_reasons& out) {
-  actors::find_copied_reasons(nodes::events_in<actors::FixtureManagerEvent>(record), out);
+  actors::find_copied_reasons(events_in<actors::FixtureManagerEvent>(record), out);
 }
 
 std::string league_address(const std::string& league) {
@@ -143,13 +143,11 @@ std::string team_list_address(const std::string& division) {
 
 bool may_change_privacy(std::string_view kind, const Record& record) {
   if (kind == "fixture-manager")
-    return std::ranges::any_of(nodes::events_in<actors::FixtureManagerEvent>(record),
-                               [](const auto& x) {
-                                 return x.has_generated() || x.removed() || x.has_requested()
-                                        || !x.changed().joined().empty();
-                               });
+    return std::ranges::any_of(events_in<actors::FixtureManagerEvent>(record), [](const auto& x) {
+      return x.has_generated() || x.removed() || x.has_requested() || !x.changed().joined().empty();
+    });
   if (kind == "team")
-    return std::ranges::any_of(nodes::events_in<actors::TeamEvent>(record), [](const auto& x) {
+    return std::ranges::any_of(events_in<actors::TeamEvent>(record), [](const auto& x) {
       return x.has_created() || x.has_season_opened() || x.has_moved() || !players_in(x).empty();
     });
   return kind == "people" ? record.cause().message() == number_of<PersonMerge>
@@ -167,7 +165,7 @@ std::shared_ptr<const privacy_facts::squad_history> privacy_facts::squad_at(
   const std::string& address) {
   const auto team = team_of_address(address);
   return summarise<squad_history>(address, [&team](const Record& record, squad_history& out) {
-    for (const auto& event : nodes::events_in<actors::TeamEvent>(record))
+    for (const auto& event : events_in<actors::TeamEvent>(record))
       for (const auto* player : players_in(event)) {
         add_to_career(*player, team, out.players);
         if (!event.has_transferred() || !player->date_of_birth().empty())
@@ -179,7 +177,7 @@ std::shared_ptr<const privacy_facts::squad_history> privacy_facts::squad_at(
 std::shared_ptr<const privacy_facts::season_facts> privacy_facts::season_at(
   const std::string& address) {
   return summarise<season_facts>(address, [](const Record& record, season_facts& out) {
-    const auto events = nodes::events_in<actors::FixtureManagerEvent>(record);
+    const auto events = events_in<actors::FixtureManagerEvent>(record);
     actors::find_copied_reasons(events, out.copied);
     for (const auto& event : events) {
       if (event.has_generated())
@@ -408,7 +406,7 @@ std::optional<std::shared_ptr<const known_children>> privacy_facts::children_of(
 
 std::optional<bool> privacy_facts::chose_names_earlier(const std::string& address) {
   const auto has_chosen = summarise<bool>(address, [](const Record& record, bool& out) {
-    for (const auto& event : nodes::events_in<actors::SiteEvent>(record))
+    for (const auto& event : events_in<actors::SiteEvent>(record))
       if (const auto& x = event.changed(); x.has_people() || x.has_youth_names())
         out = !x.has_youth_names() && x.people() != NO_NAMES;
   });

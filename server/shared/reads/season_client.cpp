@@ -2,7 +2,6 @@
 
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
-#include "nodes/access/league_session.hpp"
 
 #include <string_view>
 #include <utility>
@@ -30,7 +29,7 @@ std::string command_id(const std::string& scope, uint32_t number,
 season_client::season_client(nodes::league_access& access, const actors::client_options& options)
   : access_{access},
     client_{access.system(), access.routes(), actors::system_clock(), options} {
-  client_.speak_for({{}, 0, std::string{nodes::command_line_origin}});
+  client_.speak_for({{}, 0, std::string{command_line_origin}});
 }
 
 void season_client::fail(refusal why) {

@@ -7,6 +7,7 @@
 #include "messages/runtime/error.hpp"
 #include "messages/runtime/message_type.hpp"
 #include "nodes/access/league_access.hpp"
+#include "server/shared/reads/optional_reads.hpp"
 
 #include <tl/expected.hpp>
 
@@ -23,18 +24,6 @@ namespace touchline::server {
 /// has the same id in every run.
 std::string command_id(const std::string& scope, uint32_t number,
                        const google::protobuf::Message& message);
-
-/// The body of an answer, or its refusal.
-template <class Reply>
-tl::expected<Reply, refusal> parse_reply(const answer& reply) {
-  Reply body;
-  if (!reply.ok())
-    return tl::unexpected{refusal{reply.code, reply.text}};
-  if (!body.ParseFromString(reply.body))
-    return tl::unexpected{
-      refusal{DAMAGED, "The reply to " + body.GetTypeName() + " could not be parsed."}};
-  return body;
-}
 
 /// Sends commands and reads to a league system. Belongs to one thread. The first refusal ends what
 /// is being sent: later calls of `send` do nothing until `finish` has told it.

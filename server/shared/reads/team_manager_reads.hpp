@@ -4,16 +4,16 @@
 #pragma once
 
 #include "messages/league/administration/league_size.hpp"
-#include "nodes/access/league_access.hpp"
+#include "touchline/entity_access.hpp"
 
 namespace touchline::server {
 
 /// The answer to league.size, from the store.
-tl::expected<LeagueSize, refusal> stored_league_size(nodes::league_access& access,
+tl::expected<LeagueSize, refusal> stored_league_size(entity_access& access,
                                                      const LeagueSizeGet& question);
 
 /// The answer to league.neighbours, from the store.
-tl::expected<Neighbours, refusal> stored_neighbours(nodes::league_access& access,
+tl::expected<Neighbours, refusal> stored_neighbours(entity_access& access,
                                                     const NeighbourList& question);
 
 } // namespace touchline::server

@@ -25,12 +25,12 @@ std::vector<std::string> agreed_tenants(optional_reads& reads, const League& lea
 
 } // namespace
 
-tl::expected<std::vector<std::string>, refusal> stored_competitions(nodes::league_access& access,
+tl::expected<std::vector<std::string>, refusal> stored_competitions(entity_access& access,
                                                                     const std::string& pyramid) {
   std::vector<std::string> out{pyramid};
   const auto prefix = std::string{season_kind}.append(pyramid).append(".");
   for (std::string after;;) {
-    const auto first = access.store().addresses(prefix, after, 1);
+    const auto first = access.stored().addresses(prefix, after, 1);
     if (!first)
       return tl::unexpected{refusal{UNAVAILABLE, league_unreadable()}};
     if (first->empty())
@@ -51,8 +51,8 @@ tl::expected<std::vector<std::string>, refusal> stored_competitions(nodes::leagu
   }
 }
 
-tl::expected<void, refusal> add_undescribed_divisions(nodes::league_access& access,
-                                                      optional_reads& reads, League& described,
+tl::expected<void, refusal> add_undescribed_divisions(entity_access& access, optional_reads& reads,
+                                                      League& described,
                                                       const std::vector<std::string>* only) {
   const auto listed = actors::listed_keys(described);
   std::vector<actors::undescribed_division> found;
@@ -65,7 +65,7 @@ tl::expected<void, refusal> add_undescribed_divisions(nodes::league_access& acce
     for (const auto& key : *keys) {
       if (pyramid_of(key) != tenant || listed.contains(key))
         continue;
-      const auto seasons = newest_seasons_of(access.store(), key, 1);
+      const auto seasons = newest_seasons_of(access.stored(), key, 1);
       if (!seasons)
         return tl::unexpected{refusal{UNAVAILABLE, league_unreadable()}};
       if (seasons->empty())

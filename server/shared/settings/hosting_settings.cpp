@@ -1,5 +1,6 @@
 #include "server/shared/settings/hosting_settings.hpp"
 
+#include "nodes/configuration/settings_file.hpp"
 #include "nodes/configuration/settings_section.hpp"
 
 namespace touchline::server {
@@ -21,6 +22,23 @@ void read_unused_leagues(nodes::settings_section from, hosting_settings& out) {
     from.warn("delete-after",
               "is less than a day, so a league may be deleted before its warning is read");
   from.refuse_others();
+}
+
+/// A field is set only if the section has its key.
+LeagueQuotas read_quotas(nodes::settings_section from) {
+  LeagueQuotas out;
+  const auto read = [&](const char* key, void (LeagueQuotas::*set)(uint32_t)) {
+    if (const auto value = from.number_or(key, 0, UINT32_MAX, 0); from.has(key))
+      (out.*set)(static_cast<uint32_t>(value));
+  };
+  read("teams", &LeagueQuotas::set_teams);
+  read("competitions", &LeagueQuotas::set_competitions);
+  read("players", &LeagueQuotas::set_players);
+  read("accounts", &LeagueQuotas::set_accounts);
+  read("emails-per-day", &LeagueQuotas::set_emails_per_day);
+  read("storage-mb", &LeagueQuotas::set_storage_mb);
+  from.refuse_others();
+  return out;
 }
 
 /// Any league's administrator can post to any path on a listed host.

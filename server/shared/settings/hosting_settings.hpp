@@ -1,10 +1,13 @@
 // The section `hosting`: one server for many leagues. See docs/operator/hosting.md.
 #pragma once
 
-#include "nodes/configuration/settings_file.hpp"
-#include "server/shared/settings/quota_settings.hpp"
+#include "messages/league/administration/hosting.hpp"
 
 #include <cstdint>
+
+namespace touchline::nodes {
+class settings_file;
+} // namespace touchline::nodes
 
 namespace touchline::server {
 

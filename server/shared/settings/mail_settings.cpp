@@ -4,6 +4,7 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/configuration/cluster_configuration.hpp"
 #include "nodes/configuration/secret_text.hpp"
+#include "nodes/configuration/settings_file.hpp"
 #include "nodes/configuration/settings_section.hpp"
 
 #include <algorithm>

@@ -1,13 +1,15 @@
 // Which server takes the mail of the leagues, and what it is told.
 #pragma once
 
-#include "nodes/configuration/settings_file.hpp"
-
 #include <cstdint>
 #include <filesystem>
 #include <optional>
 #include <string>
 #include <vector>
+
+namespace touchline::nodes {
+class settings_file;
+} // namespace touchline::nodes
 
 namespace touchline::server {
 

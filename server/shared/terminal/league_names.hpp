@@ -1,6 +1,7 @@
 // The names of leagues, seasons and teams, for commands and completion.
 #pragma once
 
+#include "nodes/shell/command.hpp"
 #include "nodes/shell/session.hpp"
 
 namespace touchline::server {

@@ -1,6 +1,5 @@
 #include "server/shared/terminal/pace.hpp"
-
-#include "actors/runtime/time/clock.hpp"
+#include "server/shared/terminal/steady_time.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -9,7 +8,7 @@
 namespace touchline::server {
 
 void pace::begin() noexcept {
-  began_ms_ = actors::system_clock().steady_ms();
+  began_ms_ = steady_time_ms();
 }
 
 void pace::wait(uint32_t played, const std::function<bool()>& stop) {
@@ -18,9 +17,8 @@ void pace::wait(uint32_t played, const std::function<bool()>& stop) {
   if (!is_bounded())
     return;
   auto due_ms = began_ms_ + static_cast<int64_t>(1000.0 * played / per_second_);
-  const auto& time = actors::system_clock();
-  began_ms_ += std::max<int64_t>(time.steady_ms() - due_ms - most_made_up_ms, 0);
-  for (auto now = time.steady_ms(); now < due_ms && !stop(); now = time.steady_ms())
+  began_ms_ += std::max<int64_t>(steady_time_ms() - due_ms - most_made_up_ms, 0);
+  for (auto now = steady_time_ms(); now < due_ms && !stop(); now = steady_time_ms())
     std::this_thread::sleep_for(std::chrono::milliseconds{std::min(due_ms - now, step_ms)});
 }
 

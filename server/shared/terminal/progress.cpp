@@ -1,6 +1,5 @@
 #include "server/shared/terminal/progress.hpp"
-
-#include "actors/runtime/time/clock.hpp"
+#include "server/shared/terminal/steady_time.hpp"
 
 #include <algorithm>
 
@@ -74,7 +73,7 @@ void progress::end() {
 }
 
 void progress::draw_bar(const std::string& match) {
-  auto now = actors::system_clock().steady_ms();
+  auto now = steady_time_ms();
   if (done_ != total_ && now - drawn_ms_ < redraw_ms)
     return;
   drawn_ms_ = now;

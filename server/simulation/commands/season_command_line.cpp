@@ -1,10 +1,10 @@
-// run and season.
+#include "server/simulation/commands/season_command_line.hpp"
+
 #include "nodes/command_line/chosen_cluster.hpp"
 #include "nodes/command_line/setup/installed_file.hpp"
 #include "nodes/configuration/settings_file.hpp"
 #include "nodes/front/front_configuration.hpp"
-#include "server/imports/requests/reading_options.hpp"
-#include "server/program/league_command_line.hpp"
+#include "server/imports/requests/import_commands.hpp"
 #include "server/shared/terminal/pace.hpp"
 #include "server/simulation/commands/terminal_page.hpp"
 
@@ -13,8 +13,6 @@ namespace touchline::server {
 namespace {
 
 constexpr const char* default_config_file = "config/default.conf";
-
-constexpr const char* season_file_help = "Season file: CSV, XLSX, ODS, JSON, iCalendar or text";
 
 void add_pace(CLI::App& command, league_arguments& args) {
   command
@@ -101,48 +99,6 @@ void add_replay(CLI::App& season, league_arguments& args, nodes::chosen_command&
                ? replay_season({*options, args.pace}, args.file, args.choice)
                : 1;
     };
-  });
-}
-
-void add_import(CLI::App& season, league_arguments& args, nodes::chosen_command& chosen) {
-  // clang-format takes a variable "import" for a keyword.
-  auto* command = season.add_subcommand("import", "Create or update a season from a file");
-  command->footer(
-    "Prints what changed and how the file was read. You can import a file again whenever it is "
-    "updated. An existing season keeps its rules. In a terminal, the import asks about anything "
-    "that it cannot tell. Otherwise it changes nothing, names the option that answers the "
-    "question, and exits with status 1. Options that take SUBJECT=VALUE can be repeated.");
-  command->add_option("FILE", args.file, season_file_help)->required();
-  command->add_flag("--preview", args.preview, "Show the changes without making them");
-  command->add_option("--grid", args.grid,
-                      "Preview, and write the rows as they were read to this new CSV file");
-  command->add_flag("--corrections", args.choice.corrections,
-                    "Replace recorded results that differ from those in the file");
-  command->add_flag("--forget", args.forget,
-                    "Ignore and replace what is remembered about the league's previous file");
-  add_reading(*command, args);
-  add_storing(*command, args);
-  allow_rules_file(*command);
-  nodes::add_common(*command, args);
-  nodes::add_report_output(*command, args);
-  command->callback([&args, &chosen] {
-    chosen = [&args] {
-      auto options = nodes::resolve(args);
-      return options && parse_rules(args)
-               ? import_season({*options, args.pace}, args.file, args.choice,
-                               args.preview || !args.grid.empty(), args.forget, args.grid)
-               : 1;
-    };
-  });
-}
-
-void add_undo_import(CLI::App& season, league_arguments& args, nodes::chosen_command& chosen) {
-  auto* command = season.add_subcommand("undo-import", "Undo an import");
-  command->add_option("LEAGUE", args.choice.league, "Key of the division")->required();
-  command->add_option("SEASON", args.choice.season, "Key of the season")->required();
-  command->add_option("IMPORT", args.id, "ID of the import (default: the latest)");
-  nodes::on_chosen(*command, args, chosen, [&args](const nodes::common_options& options) {
-    return undo_import(options, args.choice.league, args.choice.season, args.id);
   });
 }
 
@@ -239,8 +195,7 @@ void add_season_commands(CLI::App& app, league_arguments& args, nodes::chosen_co
   auto* season = app.add_subcommand("season", "Import, replay or simulate seasons");
   season->require_subcommand(1);
   add_replay(*season, args, chosen);
-  add_import(*season, args, chosen);
-  add_undo_import(*season, args, chosen);
+  add_import_commands(*season, args, chosen);
   add_simulate(*season, args, chosen);
 }
 

@@ -1,6 +1,5 @@
 #include "server/simulation/commands/season_commands.hpp"
 
-#include "league/files/checks/plan_check.hpp"
 #include "league/files/formats/currency.hpp"
 #include "messages/league/competitions/tables.hpp"
 #include "messages/league/values.hpp"
@@ -10,14 +9,9 @@
 #include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/command_line/standard_output.hpp"
 #include "nodes/security/storage_keys.hpp"
-#include "server/imports/import_check.hpp"
-#include "server/imports/import_options.hpp"
 #include "server/imports/reports/interpretation_report.hpp"
 #include "server/imports/reports/played_output.hpp"
-#include "server/imports/reports/preview_report.hpp"
-#include "server/imports/reports/update_text.hpp"
-#include "server/imports/requests/import_questions.hpp"
-#include "server/imports/season_files.hpp"
+#include "server/imports/requests/import_commands.hpp"
 #include "server/seasons/season_messages.hpp"
 #include "server/shared/formats/table_format.hpp"
 #include "server/shared/terminal/progress.hpp"
@@ -26,11 +20,8 @@
 #include "storage/data_directory.hpp"
 #include "text/counted.hpp"
 
-#include <nlohmann/json.hpp>
-
 #include <algorithm>
 #include <cstdio>
-#include <fstream>
 #include <functional>
 #include <iostream>
 #include <memory>
@@ -83,36 +74,6 @@ tl::expected<void, std::string> forget(const nodes::configuration& config) {
   return {};
 }
 
-tl::expected<import_job, std::string> read_job(const std::filesystem::path& file,
-                                               import_request request) {
-  auto bytes = read_season_bytes(file);
-  if (!bytes)
-    return tl::unexpected{bytes.error()};
-  request.bytes = std::move(*bytes);
-  request.file_name = file.string();
-  return import_job{std::move(request)};
-}
-
-/// Whether the file is refused whatever the league has, so that no data directory is made for it.
-bool is_hopeless(const import_job& job, const season_options& options) {
-  std::error_code none;
-  const auto& refused = job.refused();
-  return refused && !(refused->is_question && can_ask_questions()) && !options.connect
-         && !std::filesystem::exists(options.config.data_directory / "data.mdb", none);
-}
-
-/// Reviews the job and, in a terminal, asks its questions.
-void review_and_ask(import_job& job, nodes::league_access& access, season_importer& importer) {
-  job.review(access, importer);
-  while (job.has_questions() && can_ask_questions()) {
-    auto answered = ask_first_question(job);
-    if (!answered)
-      break;
-    job.answer(std::move(*answered));
-    job.review(access, importer);
-  }
-}
-
 /// Plays the seasons of a file, one after the other.
 tl::expected<std::vector<played_season>, refusal> play_file(nodes::league_access& access,
                                                             const season_options& options,
@@ -125,51 +86,6 @@ tl::expected<std::vector<played_season>, refusal> play_file(nodes::league_access
     return tl::unexpected{refusal{INVALID_ARGUMENT, obstacle_text(job)}};
   const auto& settings = league_settings_of(options.config);
   return job.replay(importer, sponsor_messages(settings.sponsors), settings.rules);
-}
-
-std::string import_text(const import_job& job, bool is_preview) {
-  std::vector<std::string> questions;
-  for (const auto& x : questions_of(job, false))
-    questions.push_back(x.text + (x.hint.empty() ? "" : ' ' + x.hint));
-  auto out = findings_text(job);
-  std::set<std::string> told;
-  std::map<std::string, std::string> remedies;
-  for (const auto& x : job.interpretation().findings())
-    if (!needs_no_action(x))
-      told.insert({x.text.text(), league::warning_phrase(x.text).text()});
-    else if (!x.remedies.empty())
-      remedies[x.text] = "\n    " + how_to_apply(x.remedies, false);
-  for (const auto& x : job.seasons()) {
-    auto plan = x.plan;
-    std::erase_if(plan.report.notes, [&told](const phrase& note) { return told.contains(note); });
-    for (auto& note : plan.report.notes)
-      if (const auto at = remedies.find(note); at != remedies.end())
-        note = phrase{note.text() + at->second};
-    out += update_text(plan, is_preview, std::exchange(questions, {}))
-           + (is_preview ? outcome_text(x) : "") + '\n';
-  }
-  return out + interpretation_text(job);
-}
-
-/// Writes the grid, if it is asked for and the reading got as far as the rows.
-std::optional<std::string> write_grid(const import_job& job, const std::filesystem::path& file) {
-  if (file.empty() || job.interpretation().grid().rows.empty())
-    return std::nullopt;
-  if (!(std::ofstream{file, std::ios::binary} << grid_csv(job) << std::flush))
-    return "Cannot write " + file.string() + ". Check the folder and its permissions.";
-  std::cerr << "The rows are in " << file.string() << ". Edit that file and import it.\n";
-  return std::nullopt;
-}
-
-std::string import_json(const import_job& job, bool is_preview) {
-  auto reports = nlohmann::json::array();
-  for (const auto& x : job.seasons()) {
-    reports.push_back(update_json(x.plan));
-    if (is_preview)
-      reports.back()["outcome"] = outcome_json(x);
-  }
-  add_interpretation(job, reports.front());
-  return reports.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + '\n';
 }
 
 /// What was odd in a file, or stays as the league has it.
@@ -244,48 +160,6 @@ int replay_season(const season_options& options, const std::filesystem::path& fi
   }
   std::cerr << (*access)->summary();
   return nodes::print_result(format_played(*played, options.format));
-}
-
-int import_season(const season_options& options, const std::filesystem::path& file,
-                  const import_choice& choice, bool is_preview, bool forget,
-                  const std::filesystem::path& grid) {
-  if (std::error_code none; std::filesystem::exists(grid, none))
-    return nodes::fail(grid.string() + " already exists. Give --grid the name of a new file.");
-  auto job = read_job(file, {.choice = choice, .forget = forget});
-  if (!job || (is_hopeless(*job, options) && grid.empty()))
-    return nodes::fail(job ? obstacle_text(*job) : job.error());
-  auto access = nodes::open_access(options);
-  if (!access)
-    return nodes::fail(access.error().text);
-  progress display{is_preview ? nullptr : stderr};
-  season_importer importer{**access, options.pace, display};
-  review_and_ask(*job, **access, importer);
-  if (const auto failed = write_grid(*job, grid))
-    return nodes::fail(*failed);
-  if (job->refused())
-    return nodes::fail(obstacle_text(*job));
-  const auto is_open = job->has_questions();
-  if (is_preview)
-    job->add_preview_clashes(**access);
-  else if (!is_open)
-    if (auto done = job->import(**access, importer); !done)
-      return nodes::fail(done.error().text);
-  const auto status = nodes::print_result(options.format == output_format::json
-                                            ? import_json(*job, is_preview)
-                                            : import_text(*job, is_preview || is_open));
-  return is_open && !is_preview ? nodes::fail(obstacle_text(*job)) : status;
-}
-
-int undo_import(const nodes::common_options& options, const std::string& league,
-                const std::string& season, const std::string& import) {
-  auto access = nodes::open_access(options);
-  if (!access)
-    return nodes::fail(access.error().text);
-  progress display{nullptr};
-  auto undone = season_importer{**access, 0, display}.undo(league, season, import);
-  if (!undone)
-    return nodes::fail(undone.error().text);
-  return nodes::print_result(undo_text(*undone));
 }
 
 int simulate_seasons(const season_options& options, const simulation& what) {

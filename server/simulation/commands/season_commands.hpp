@@ -1,4 +1,4 @@
-// The commands that play and import seasons. Each returns the exit status.
+// The commands that play seasons. Each returns the exit status.
 #pragma once
 
 #include "nodes/access/common_options.hpp"
@@ -29,15 +29,6 @@ int run_default_node(const season_options& options, bool fresh, const season_gue
 /// Plays the season of a file and prints its table.
 int replay_season(const season_options& options, const std::filesystem::path& file,
                   const import_choice& choice);
-
-/// Brings a season up to date from a file and prints what that changes; a preview changes nothing.
-int import_season(const season_options& options, const std::filesystem::path& file,
-                  const import_choice& choice, bool is_preview, bool forget,
-                  const std::filesystem::path& grid);
-
-/// Takes an import back, the newest one when `import` is empty.
-int undo_import(const nodes::common_options& options, const std::string& league,
-                const std::string& season, const std::string& import);
 
 /// Plays generated seasons.
 int simulate_seasons(const season_options& options, const simulation& what);

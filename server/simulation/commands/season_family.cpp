@@ -1,4 +1,5 @@
-// fixtures draft, season simulate, season replay.
+#include "server/simulation/commands/season_family.hpp"
+
 #include "league/timetable/draft_text.hpp"
 #include "messages/league/competitions/tables.hpp"
 #include "messages/league/matches/fixtures.hpp"
@@ -7,7 +8,6 @@
 #include "server/imports/reports/interpretation_report.hpp"
 #include "server/imports/reports/played_output.hpp"
 #include "server/imports/season_files.hpp"
-#include "server/program/league_families.hpp"
 #include "server/seasons/clash_warnings.hpp"
 #include "server/seasons/schedules/league_grounds.hpp"
 #include "server/seasons/schedules/planned_league.hpp"

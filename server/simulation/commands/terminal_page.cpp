@@ -1,6 +1,7 @@
 #include "server/simulation/commands/terminal_page.hpp"
 
 #include "nodes/access/embedded_access.hpp"
+#include "nodes/command_line/serving/end_signals.hpp"
 #include "nodes/front/front.hpp"
 
 #include <csignal>

@@ -2,13 +2,16 @@
 // afterwards.
 #pragma once
 
-#include "nodes/command_line/serving/end_signals.hpp"
 #include "server/simulation/commands/season_commands.hpp"
 #include "server/simulation/commands/season_guest.hpp"
 
 #include <tl/expected.hpp>
 
 #include <string>
+
+namespace touchline::nodes {
+class end_signals;
+} // namespace touchline::nodes
 
 namespace touchline::front {
 struct front_configuration;

@@ -82,7 +82,7 @@ private:
   testing::temporary_folder folder_;
 
 public:
-  const std::string feed = actors::feed_key("en");
+  const std::string feed = feed_key("en");
   std::shared_ptr<embedded_access> access;
   std::unique_ptr<actors::client> client;
 };

@@ -88,9 +88,9 @@ inline void ending(Record& x) {
 struct set_clock final : actors::clock {
   int64_t now_ms() const override { return reading.now_ms; }
   int64_t steady_ms() const override { return 0; }
-  actors::clock_reading read() const override { return reading; }
+  clock_reading read() const override { return reading; }
 
-  actors::clock_reading reading;
+  clock_reading reading;
 };
 
 /// A backup has the date of the latest record, unless a test sets `time`.

@@ -1,4 +1,4 @@
-#include "nodes/reports/text_table.hpp"
+#include "text/text_table.hpp"
 
 #include "text/output_format.hpp"
 

@@ -15,7 +15,7 @@
 #include <unordered_map>
 #include <vector>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 /// The events of a record, without those that cannot be parsed.
 template <class Event>
@@ -57,7 +57,7 @@ public:
       max_bytes_{max_bytes} {}
 
   /// The fold of a stream whose last position is `last`. A cached fold is advanced in place. `make`
-  /// starts a new one if there is none, or if `follow_stream` says that it is outdated.
+  /// starts a new one if there is none, or if `nodes::follow_stream` says that it is outdated.
   storage::result<std::shared_ptr<const stream_fold>> advance(const std::string& address,
                                                               std::uint64_t last,
                                                               const factory& make);
@@ -69,7 +69,7 @@ private:
   struct slot {
     std::string address;
     std::shared_ptr<stream_fold> fold = nullptr;
-    stream_place place = {};
+    nodes::stream_place place = {};
     std::size_t bytes = 0;
   };
 
@@ -85,4 +85,4 @@ private:
   std::atomic<std::uint64_t> records_read_ = 0;
 };
 
-} // namespace touchline::nodes
+} // namespace touchline::server

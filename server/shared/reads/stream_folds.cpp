@@ -1,8 +1,8 @@
-#include "nodes/records/stream_folds.hpp"
+#include "server/shared/reads/stream_folds.hpp"
 
 #include <iterator>
 
-namespace touchline::nodes {
+namespace touchline::server {
 
 storage::result<std::shared_ptr<const stream_fold>> stream_folds::advance(
   const std::string& address, std::uint64_t last, const factory& make) {
@@ -34,7 +34,7 @@ storage::result<std::shared_ptr<const stream_fold>> stream_folds::advance(
 }
 
 storage::result<void> stream_folds::read_into(slot& x, std::uint64_t last, const factory& make) {
-  return follow_stream(
+  return nodes::follow_stream(
     from_, x.address, x.place, last, [&] { x.fold = make(); },
     [&](const Record* record) {
       ++records_read_;
@@ -49,4 +49,4 @@ void stream_folds::drop(std::list<slot>::iterator at) {
   slots_.erase(at);
 }
 
-} // namespace touchline::nodes
+} // namespace touchline::server
