@@ -1,6 +1,6 @@
 # server/: the league's program, with a folder for each feature. league_application.cpp and program/ assemble it. Each folder may
-# include only those before it here.
-set(layers shared quotas accounts seasons history league_data imports forecasts exports simulation money mail alerts deletion site people retention sign_up entries push demo program)
+# include only those before it here, and layers_test lists the features that do. So may each folder of shared/.
+set(layers shared quotas accounts mail money alerts deletion sign_up entries seasons history league_data imports forecasts exports simulation site people retention push demo program)
 set(shared_layers settings formats structure reads effects email gateway terminal)
 
 # The league's part of web/. nodes/front embeds the rest.

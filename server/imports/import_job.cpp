@@ -14,6 +14,7 @@
 #include "server/imports/outcome_check.hpp"
 #include "server/imports/remembered_choices.hpp"
 #include "server/imports/reports/report_phrases.hpp"
+#include "server/shared/formats/digest.hpp"
 
 #include <algorithm>
 #include <map>

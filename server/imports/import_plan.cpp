@@ -1,10 +1,10 @@
 #include "server/imports/import_plan.hpp"
 
+#include "server/shared/formats/digest.hpp"
+
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
-
-#include <xxhash.h>
 
 namespace touchline::server {
 
@@ -40,10 +40,6 @@ std::string season_update::fingerprint() const {
       text.append(x.match).append("|").append(x.before).append("|").append(x.after).append("|");
   }
   return digest_of(text);
-}
-
-std::string digest_of(std::string_view text) {
-  return fmt::format("{:016x}", XXH3_64bits(text.data(), text.size()));
 }
 
 } // namespace touchline::server

@@ -178,7 +178,4 @@ inline bool has_same_bytes(const google::protobuf::Message& a, const google::pro
   return a.SerializeAsString() == b.SerializeAsString();
 }
 
-/// Sixteen hexadecimal digits that depend on every byte of a text.
-std::string digest_of(std::string_view text);
-
 } // namespace touchline::server

@@ -10,6 +10,7 @@
 #include "server/imports/rehearsal.hpp"
 #include "server/imports/season_undo.hpp"
 #include "server/seasons/league_season.hpp"
+#include "server/shared/formats/digest.hpp"
 
 #include <algorithm>
 #include <set>

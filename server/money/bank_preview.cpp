@@ -3,7 +3,7 @@
 #include "actors/league/calendar.hpp"
 #include "league/bank/bank_matching.hpp"
 #include "league/files/formats/currency.hpp"
-#include "server/imports/import_plan.hpp"
+#include "server/shared/formats/digest.hpp"
 #include "server/shared/formats/entry_text.hpp"
 
 #include <algorithm>

@@ -7,7 +7,7 @@
 
 namespace touchline::actors {
 
-/// The context "league-hosting". Gateways enforce it, in server/routes/quotas/.
+/// The context "league-hosting". Gateways enforce it, in server/quotas/.
 struct league_hosting {
   static constexpr std::string_view kind = "league-hosting";
   using state = LeagueHosting;

@@ -74,7 +74,7 @@ test('every custom property that is used is defined, and every token is used', (
 });
 
 test('every class in a style sheet is used by a page', () => {
-  const users = [...scripts, ...filesIn('../server/pages/')];
+  const users = [...scripts, ...filesIn('../server/site/pages/')];
   const words = new Set(users.flatMap(x => textOf(x).match(/[\w-]+/gu) ?? []));
   // These are set by uPlot, or are values from the API.
   for (const x of ['uplot', 'D', 'failed']) words.add(x);

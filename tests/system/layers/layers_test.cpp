@@ -39,7 +39,7 @@ const std::map<std::string, std::set<std::string>> may_enter{
 const std::map<std::string, std::set<std::string>> may_know{
   {"boost/beast", {"nodes/front"}},
   {"caf/", {"messages/runtime", "actors/runtime", "nodes", "server"}},
-  {"CLI/", {"nodes/command_line", "server/commands"}},
+  {"CLI/", {"nodes/command_line", "server/program"}},
   {"csv.h", {"league/files"}},
   {"google/protobuf", {"include", "messages", "actors", "nodes", "server"}},
   {"histedit.h", {"nodes/shell"}},
@@ -55,6 +55,26 @@ const std::map<std::string, std::set<std::string>> may_know{
   {"unicode/", {"text", "league/files", "league/bank"}},
   {"zip.h", {"league/files"}},
   {"thread", {"storage", "actors/runtime", "nodes", "server"}}};
+
+/// The features of server/ that use other features. All may use server/shared/, and server/program/
+/// assembles them.
+const std::map<std::string, std::set<std::string>> feature_uses{
+  {"demo", {"seasons", "simulation"}},
+  {"entries", {"quotas"}},
+  {"forecasts", {"imports", "seasons"}},
+  {"imports", {"quotas", "seasons"}},
+  {"league_data", {"history"}},
+  {"people", {"history"}},
+  {"push", {"quotas", "site"}},
+  {"retention", {"people"}},
+  {"seasons", {"accounts"}},
+  {"sign_up", {"deletion"}},
+  {"simulation", {"history", "imports", "seasons"}},
+  {"site", {"exports", "seasons"}}};
+
+/// The files of server/ that include one of the runtime's private headers. Never raise it: add what
+/// a feature needs to include/touchline/ instead.
+constexpr size_t server_files_with_private_headers = 100;
 
 struct source {
   fs::path path;
@@ -159,6 +179,58 @@ BOOST_AUTO_TEST_CASE(no_include_runs_against_the_order_of_the_rooms) {
 BOOST_AUTO_TEST_CASE(no_include_runs_against_the_order_of_the_folders_of_nodes_and_server) {
   check_order("nodes", arguments_of("nodes/CMakeLists.txt", "add_subdirectory("));
   check_order("server", arguments_of("server/CMakeLists.txt", "set(layers "));
+  check_order("server/shared", arguments_of("server/CMakeLists.txt", "set(shared_layers "));
+}
+
+BOOST_AUTO_TEST_CASE(features_of_the_server_use_only_the_listed_features) {
+  const auto feature_of = [](const fs::path& file) { return std::next(file.begin())->string(); };
+  std::map<std::string, std::set<std::string>> found;
+  for (const auto& x : sources()) {
+    const auto user = feature_of(x.path);
+    if (!x.is_in("server/" + user) || user == "program")
+      continue;
+    for (const auto& file : x.own)
+      if (const auto used = feature_of(file);
+          file.starts_with("server/") && used != user && used != "shared") {
+        found[user].insert(used);
+        BOOST_TEST((feature_uses.contains(user) && feature_uses.at(user).contains(used)),
+                   x.path << " includes " << file << ". Move what they share to server/shared/.");
+      }
+  }
+  for (const auto& [user, all] : feature_uses)
+    for (const auto& used : all)
+      BOOST_TEST(found[user].contains(used), user << " no longer uses " << used << ". Unlist it.");
+}
+
+BOOST_AUTO_TEST_CASE(the_server_uses_ever_fewer_private_headers) {
+  const auto is_private = [](const std::string& file) {
+    return file.starts_with("nodes/") || file.starts_with("storage/")
+           || file.starts_with("actors/runtime/");
+  };
+  const auto count = static_cast<size_t>(std::ranges::count_if(sources(), [&](const source& x) {
+    return x.is_in("server") && std::ranges::any_of(x.own, is_private);
+  }));
+  BOOST_TEST(count <= server_files_with_private_headers,
+             count << " files of server/ include private headers. Use include/touchline/.");
+  BOOST_TEST(count >= server_files_with_private_headers,
+             "Lower server_files_with_private_headers to " << count << '.');
+}
+
+BOOST_AUTO_TEST_CASE(the_server_defines_nothing_in_the_runtimes_namespaces) {
+  const std::regex opening{
+    R"(namespace touchline::(nodes|front|cluster|storage|shell|reports|simulated) \{)"};
+  const std::regex declaration{R"((class|struct) \w+;|///.*|.* league_page_files\(\);)"};
+  for (const auto& x : sources()) {
+    if (!x.is_in("server"))
+      continue;
+    std::ifstream in{project / x.path};
+    bool is_inside = false;
+    for (std::string line; std::getline(in, line);)
+      if (line.starts_with("namespace") || line.starts_with("} // namespace"))
+        is_inside = std::regex_match(line, opening);
+      else if (is_inside && !line.empty())
+        BOOST_TEST(std::regex_match(line, declaration), x.path << " has: " << line);
+  }
 }
 
 BOOST_AUTO_TEST_CASE(contexts_use_the_public_api_and_not_the_runtimes_own_headers) {
