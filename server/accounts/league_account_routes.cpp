@@ -7,7 +7,7 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/front/accounts/account_list.hpp"
 #include "nodes/front/api/json_schema.hpp"
-#include "server/shared/gateway/reading_links.hpp"
+#include "server/accounts/reading_links.hpp"
 
 #include <algorithm>
 

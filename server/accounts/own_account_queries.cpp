@@ -5,8 +5,8 @@
 #include "messages/runtime/account_name.hpp"
 #include "nodes/access/connect_access.hpp"
 #include "server/accounts/account_matches.hpp"
+#include "server/accounts/reading_links.hpp"
 #include "server/shared/gateway/league_query.hpp"
-#include "server/shared/gateway/reading_links.hpp"
 #include "server/shared/gateway/route_groups.hpp"
 
 namespace touchline::server {

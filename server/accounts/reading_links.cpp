@@ -1,4 +1,4 @@
-#include "server/shared/gateway/reading_links.hpp"
+#include "server/accounts/reading_links.hpp"
 
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/field_names.hpp"

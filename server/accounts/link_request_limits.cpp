@@ -1,4 +1,4 @@
-#include "server/shared/gateway/link_request_limits.hpp"
+#include "server/accounts/link_request_limits.hpp"
 
 #include "actors/runtime/identity/email_index.hpp"
 #include "nodes/front/dispatch/exchange.hpp"
