@@ -3,9 +3,11 @@
 #include "messages/runtime/header.hpp"
 #include "messages/runtime/payload.hpp"
 
+#include <caf/detail/scope_guard.hpp>
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <stdexcept>
 #include <utility>
 #include <vector>
 
@@ -17,6 +19,11 @@ namespace {
 std::vector<detail::effect_definition>& effects_of_process() {
   static auto* const effects = new std::vector<detail::effect_definition>;
   return *effects;
+}
+
+entity_client*& client_of_thread() {
+  thread_local entity_client* client = nullptr;
+  return client;
 }
 
 } // namespace
@@ -35,8 +42,16 @@ const detail::effect_definition* find_effect(uint32_t number) {
   return at == all.end() ? nullptr : &*at;
 }
 
+refusal attempt_stopped() {
+  return {UNAVAILABLE, "The attempt was asked to stop."};
+}
+
 attempt_result run_attempt(const detail::effect_definition::function& function,
-                           const google::protobuf::Message& body, const effect_attempt& attempt) {
+                           const google::protobuf::Message& body, const effect_attempt& attempt,
+                           entity_client* client) {
+  // In the test kit, other attempts run on this thread while one waits for a reply.
+  const auto restore = caf::detail::make_scope_guard(
+    [outer = std::exchange(client_of_thread(), client)] { client_of_thread() = outer; });
   try {
     auto result = function(body, attempt);
     if (result && result->size() > max_message_bytes)
@@ -52,3 +67,11 @@ attempt_result run_attempt(const detail::effect_definition::function& function,
 }
 
 } // namespace touchline::actors
+
+touchline::entity_client& touchline::client_of(const effect_attempt&) {
+  auto* client = actors::client_of_thread();
+  if (!client)
+    throw std::logic_error{"client_of was called outside an attempt. Call it on the thread that "
+                           "runs the effect's function."};
+  return *client;
+}

@@ -2,7 +2,7 @@
 // dispatcher decides when they run.
 #pragma once
 
-#include "touchline/effect.hpp"
+#include "touchline/effect_client.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -25,9 +25,14 @@ const detail::effect_definition* find_effect(uint32_t number);
 /// The bytes of a reply, or a refusal.
 using attempt_result = tl::expected<std::string, refusal>;
 
-/// Calls an effect's function. An exception becomes a refusal that leads to a retry.
+/// The refusal of an attempt's client once the attempt has been asked to stop.
+refusal attempt_stopped();
+
+/// Calls an effect's function, for which `client_of` returns `client`. An exception becomes a
+/// refusal that leads to a retry.
 attempt_result run_attempt(const detail::effect_definition::function& function,
-                           const google::protobuf::Message& body, const effect_attempt& attempt);
+                           const google::protobuf::Message& body, const effect_attempt& attempt,
+                           entity_client* client);
 
 /// One attempt to run.
 struct effect_job {
@@ -39,6 +44,8 @@ struct effect_job {
   std::stop_source stop;
   /// To be called once, from any thread. It must not be called or kept after the runtime has ended.
   std::function<void(attempt_result)> done;
+  /// The executor sets it.
+  std::shared_ptr<entity_client> client = {};
 };
 
 /// Only the dispatcher's actor calls these functions, so they must not block.

@@ -1,6 +1,7 @@
 #include "nodes/command_line/serving/effect_runner.hpp"
 
 #include "messages/runtime/catalogue.hpp"
+#include "nodes/command_line/serving/effect_clients.hpp"
 #include "nodes/command_line/serving/effect_failures.hpp"
 #include "nodes/command_line/serving/effect_threads.hpp"
 #include "nodes/configuration/effect_settings.hpp"
@@ -66,7 +67,8 @@ public:
   executor(const configuration& config, const task_host& host,
            std::shared_ptr<node_services> services)
     : settings_{std::make_shared<const effect_settings>(load_effect_settings(config))},
-      services_{std::move(services)} {
+      services_{std::move(services)},
+      clients_{std::in_place, host} {
     for (const auto& wrong : settings_->mistakes)
       spdlog::error("{}", wrong.text);
     for (const auto& effect : actors::installed_effects()) {
@@ -86,6 +88,7 @@ public:
     const auto number = job.effect->number;
     auto& effect = effects_.at(number);
     job.attempt.settings = {settings_, &settings_->values};
+    job.client = clients_->make(job.attempt.stop);
     std::string subject;
     if (effect.uses_services) {
       job.attempt.services = services_;
@@ -151,6 +154,7 @@ public:
         spdlog::warn("abandoning {} of the effect {}, which did not stop in time; pending calls "
                      "will be repeated",
                      counted(left, "attempt"), catalogue_data::find(number)->name);
+    clients_.reset();
     effects_.clear();
     jobs_.clear();
     services_.reset();
@@ -163,6 +167,7 @@ private:
   bool is_closed_ = false;
   bool has_started_ = false;
   std::shared_ptr<node_services> services_;
+  std::optional<effect_clients> clients_;
   std::map<std::string, job_retries> jobs_;
   std::map<uint32_t, hosted_effect> effects_;
 };

@@ -54,9 +54,10 @@ struct effect_threads::pool {
     self.done = std::exchange(job.done, nullptr);
     ++running;
     lock.unlock();
-    auto result = job.stop.stop_requested()
-                    ? actors::attempt_result{try_again("The attempt was stopped before it began.")}
-                    : actors::run_attempt(job.effect->run, *job.body, job.attempt);
+    auto result
+      = job.stop.stop_requested()
+          ? actors::attempt_result{try_again("The attempt was stopped before it began.")}
+          : actors::run_attempt(job.effect->run, *job.body, job.attempt, job.client.get());
     lock.lock();
     // The thread counts as free before it reports, or the next job would start another one.
     if (--running == 0)

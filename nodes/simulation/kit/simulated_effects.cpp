@@ -2,6 +2,7 @@
 
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/application/installed_application.hpp"
+#include "nodes/simulation/kit/simulated_client.hpp"
 
 #include <fmt/format.h>
 
@@ -98,11 +99,26 @@ void simulated_effects::start(uint32_t node, actors::effect_job job) {
   if (found == fakes_.end())
     return refuse_unfaked(job);
   job.attempt.settings = settings_;
-  attempt x{node, std::move(job), found->second};
+  starting_.push_back({node, std::move(job), found->second, executors_.at(node)});
+  // A fake that sends a message runs the cluster, which cannot be done in the dispatcher's step.
+  cluster_.after(0, [this] {
+    auto x = std::move(starting_.front());
+    starting_.pop_front();
+    if (!is_lost(x))
+      begin(std::move(x));
+  });
+}
+
+/// Its node may also have crashed and started again.
+bool simulated_effects::is_lost(const attempt& x) const {
+  return !x.host->owner || !cluster_.is_up(x.node);
+}
+
+void simulated_effects::begin(attempt x) {
   plan(x);
   if (x.acts == acting::at_start)
     act(x);
-  if (x.end_ms <= now_ms() || !cluster_.is_up(node))
+  if (x.end_ms <= now_ms() || is_lost(x))
     return end(x);
   running_.push_back(std::move(x));
   poll_later();
@@ -172,20 +188,23 @@ void simulated_effects::add_fault(attempt& x) {
 
 void simulated_effects::act(attempt& x) {
   const auto number = x.job.effect->number;
+  simulated_client client{cluster_, fmt::format("effect-{}", ++clients_),
+                          [&] { return is_lost(x) || x.job.stop.stop_requested(); }};
   for (uint32_t run = 0; run <= x.repeats; ++run) {
-    x.result = actors::run_attempt(x.faked->function, *x.job.body, x.job.attempt);
+    x.result = actors::run_attempt(x.faked->function, *x.job.body, x.job.attempt, &client);
     log(x, (run == 0 ? "acts: " : "acts again: ")
              + (x.result ? show_outcome(number, {OK, {}}, *x.result)
                          : show_outcome(number, x.result.error(), {})));
   }
-  crashes_.reach(testing::crash_point::after_effect, x.node,
-                 {x.job.attempt.caller, number, x.job.attempt.idempotency_key});
+  if (!is_lost(x))
+    crashes_.reach(testing::crash_point::after_effect, x.node,
+                   {x.job.attempt.caller, number, x.job.attempt.idempotency_key});
 }
 
 void simulated_effects::end(attempt& x) {
   if (x.acts == acting::at_end)
     act(x);
-  if (!cluster_.is_up(x.node))
+  if (is_lost(x))
     return;
   const auto is_cut_short = now_ms() < x.end_ms;
   if (x.acts == acting::never) {
@@ -232,9 +251,9 @@ void simulated_effects::log(const attempt& x, const std::string& what) {
 // -- what is left to do ---------------------------------------------------------------------------
 
 bool simulated_effects::is_busy() const {
-  return std::ranges::any_of(executors_, [](const auto& x) { return x.second->is_busy; })
-         || std::ranges::any_of(running_,
-                                [](const attempt& x) { return x.job.stop.stop_requested(); });
+  return !starting_.empty() || std::ranges::any_of(executors_, [](const auto& x) {
+    return x.second->is_busy;
+  }) || std::ranges::any_of(running_, [](const attempt& x) { return x.job.stop.stop_requested(); });
 }
 
 std::optional<int64_t> simulated_effects::next_ms() const {

@@ -59,6 +59,7 @@ private:
     uint32_t node = 0;
     actors::effect_job job;
     std::shared_ptr<const fake> faked;
+    std::shared_ptr<const executor> host;
     acting acts = acting::at_start;
     uint32_t repeats = 0;
     bool loses_result = false;
@@ -69,6 +70,8 @@ private:
   };
 
   void start(uint32_t node, actors::effect_job job);
+  void begin(attempt x);
+  bool is_lost(const attempt& x) const;
   void refuse_unfaked(const actors::effect_job& job);
   void plan(attempt& x);
   void add_fault(attempt& x);
@@ -88,7 +91,9 @@ private:
   std::map<uint32_t, std::shared_ptr<executor>> executors_;
   /// By effect, caller and idempotency key.
   std::map<std::tuple<uint32_t, std::string, std::string>, call_history> calls_;
+  std::list<attempt> starting_;
   std::list<attempt> running_;
+  uint64_t clients_ = 0;
   /// The retries after all random faults so far are due by then.
   int64_t recovered_ms_ = 0;
   bool has_faults_ = false;
