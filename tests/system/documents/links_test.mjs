@@ -3,7 +3,17 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { decisions, pages, proseOf, read, source } from './pages.mjs';
+import {
+  decisionIndex,
+  decisionRecords,
+  decisions,
+  pages,
+  proseOf,
+  read,
+  rowsOf,
+  source,
+  statusOf
+} from './pages.mjs';
 
 /** The name by which a heading is linked, as GitHub makes it. */
 const anchorOf = heading =>
@@ -43,4 +53,28 @@ test('README.md and the contents page lead to every page', () => {
     [...pages, 'docs/reference/catalogue.md'].filter(x => x !== 'README.md' && !linked.includes(x)),
     []
   );
+});
+
+/** The rows of the index of decisions that link to a record under its number. */
+function indexRowsOf(record) {
+  const name = path.basename(record);
+  return rowsOf(decisionIndex).filter(x => x.cells[0] === `[${parseInt(name, 10)}](${name})`);
+}
+
+test('the index of decisions lists every record once', () => {
+  const wrong = decisionRecords
+    .map(record => ({ record, rows: indexRowsOf(record).length }))
+    .filter(x => x.rows !== 1);
+  assert.deepEqual(wrong, []);
+  assert.equal(rowsOf(decisionIndex).length, decisionRecords.length, 'a row has no record');
+});
+
+test('the index of decisions marks the superseded records, as their status lines do', () => {
+  const plain = text => text?.replaceAll('**', '').replaceAll('[ADR ', '[').toLowerCase();
+  const wrong = decisionRecords.flatMap(record =>
+    indexRowsOf(record)
+      .map(x => ({ record, status: plain(statusOf(record)), index: plain(x.cells[2] || 'accepted') }))
+      .filter(x => x.status !== x.index)
+  );
+  assert.deepEqual(wrong, []);
 });

@@ -4,7 +4,18 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { blocksOf, codeOf, filesBelow, lineAt, pages, proseOf, read, source } from './pages.mjs';
+import {
+  blocksOf,
+  codeOf,
+  decisionRecords,
+  filesBelow,
+  lineAt,
+  pages,
+  proseOf,
+  read,
+  source,
+  statusOf
+} from './pages.mjs';
 import { helpOf, subcommandsOf } from './program.mjs';
 
 const folders = [
@@ -80,6 +91,8 @@ const isKnown = word =>
   names.has(metricOf(word)) ||
   names.has(metricOf(`${word}_`));
 
+const isPath = word => [...folders, 'docs'].some(x => word.startsWith(`${x}/`));
+
 /** Whether a path is there. CAPITALS stand for any name, {a,b} for several, and the ending may be left out. */
 function isThere(name) {
   const [, before, some, after] = name.match(/^(.*)\{(.*)\}(.*)$/) ?? [];
@@ -99,8 +112,7 @@ function isThere(name) {
 function wrongIn(text) {
   if (/^(\.\/run|touchline|build\/touchline) /.test(text)) return wrongCommand(text);
   const [first] = text.split(/\s/);
-  if (folders.some(x => first.startsWith(`${x}/`)) || /^docs\//.test(first))
-    return isThere(first) ? undefined : `there is no file ${first}`;
+  if (isPath(first)) return isThere(first) ? undefined : `there is no file ${first}`;
   const unknown = [...text.matchAll(/[A-Za-z_][\w-]*/g)].map(x => x[0]).filter(x => !isKnown(x));
   return unknown.length ? `nothing is called ${unknown.join(', ')}` : undefined;
 }
@@ -142,6 +154,18 @@ test('names in backticks exist', () => {
       .map(x => `${x.where}: ${x.why}`);
   });
   assert.deepEqual(wrong, []);
+});
+
+test('paths exist in the decision records that still hold, wholly or in part', () => {
+  const missing = decisionRecords
+    .filter(record => !statusOf(record)?.startsWith('superseded'))
+    .flatMap(record =>
+      [...proseOf(read(record)).matchAll(/`([^`\n]+)`/g)]
+        .map(x => x[1].split(/\s/)[0])
+        .filter(x => isPath(x) && !isThere(x))
+        .map(x => `${record}: there is no file ${x}`)
+    );
+  assert.deepEqual(missing, []);
 });
 
 test('commands of examples exist, with their options', () => {

@@ -46,8 +46,16 @@ export const rowsOf = page => {
 
 export const lineAt = (text, index) => text.slice(0, index).split('\n').length;
 
-/** Decisions are records of their time: what they name may be gone. Their links are to hold. */
+/** The decision records and their index. Their links and paths are checked, but not other names. */
 export const decisions = filesBelow('docs/adr');
+
+export const decisionIndex = 'docs/adr/README.md';
+
+export const decisionRecords = decisions.filter(x => x !== decisionIndex);
+
+/** A record's status without its explanation: "accepted", or "[partly] superseded by LINKS". */
+export const statusOf = record =>
+  read(record).match(/^Status: (accepted|(?:partly )?superseded by \[ADR [^:\n]+)/m)?.[1];
 
 /** Every page that says how things are now. docs/reference/catalogue.md is made by the program. */
 export const pages = [
