@@ -1,5 +1,6 @@
 #include "server/imports/compatibility/former_keys.hpp"
 
+#include "server/imports/divisions/season_update.hpp"
 #include "server/imports/stored_seasons.hpp"
 
 #include <map>

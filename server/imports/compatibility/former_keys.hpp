@@ -3,6 +3,7 @@
 // This must stay while data of those releases can be opened.
 #pragma once
 
+#include "nodes/access/league_access.hpp"
 #include "server/imports/imported_season.hpp"
 
 #include <span>
