@@ -1,11 +1,16 @@
 // Queries: reads that a function answers in the gateway. See docs/developer/views.md.
 #pragma once
 
+#include "touchline/http_problem.hpp"
 #include "touchline/view.hpp"
 
 #include <stop_token>
 
 namespace touchline {
+
+/// Defined in touchline/entity_access.hpp and touchline/signing.hpp.
+class entity_access;
+class signing_key;
 
 /// What a query's function returns.
 template <class Message>
@@ -40,6 +45,18 @@ public:
   /// Set at the pool's `timeout`. From then on, `ask` and the views refuse, and the result is
   /// discarded. Nothing else interrupts the function, so check this in long loops.
   virtual std::stop_token stop() const { return {}; }
+
+  /// Return this to refuse with a field, a status or a delay, which only HTTP clients see.
+  virtual tl::unexpected<refusal> reject(const http_problem& why) {
+    return tl::unexpected{refusal{why.code, why.detail}};
+  }
+
+  /// Reads stored state, and lets a route send commands. **No permission is checked.** Null in the
+  /// test kit.
+  virtual entity_access* entities() { return nullptr; }
+
+  /// The key that all nodes share, for texts that come back later. Null in the test kit.
+  virtual const signing_key* key() const { return nullptr; }
 
 protected:
   virtual tl::expected<void, refusal> ask_entity(uint32_t number,

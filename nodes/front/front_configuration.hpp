@@ -8,8 +8,8 @@
 #include "nodes/front/events/event_options.hpp"
 #include "nodes/front/http/http_server.hpp"
 #include "nodes/front/http/network_list.hpp"
-#include "nodes/front/http/rate_limiter.hpp"
 #include "nodes/front/webhooks/webhook_options.hpp"
+#include "touchline/rate_limiter.hpp"
 
 #include <any>
 #include <optional>

@@ -3,15 +3,17 @@
 #include "actors/runtime/identity/identity.hpp"
 #include "messages/league/administration/mail.hpp"
 #include "messages/league/administration/own_account.hpp"
+#include "messages/league/privacy/disclosure.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/mail_address.hpp"
 #include "nodes/front/accounts/credentials.hpp"
-#include "nodes/front/api/json_schema.hpp"
+#include "nodes/front/dispatch/gateway.hpp"
 #include "nodes/front/dispatch/password_messages.hpp"
-#include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/json_response.hpp"
+#include "text/json_schema.hpp"
 #include "touchline/entity_access.hpp"
+#include "touchline/http_problem.hpp"
 #include "touchline/signing.hpp"
 
 #include <array>
@@ -150,17 +152,17 @@ void add_confirmation_route(front::route_list& routes, front::gateway& services)
   const auto serve = [&services](const front::shared_exchange& x) {
     if (x->path.field("account") != x->holder->account())
       return x->refuse(
-        front::wrong(FORBIDDEN, phrase("account.confirm-own-only",
-                                       "You can enter a code only for your own account.")));
+        problem_of(FORBIDDEN, phrase("account.confirm-own-only",
+                                     "You can enter a code only for your own account.")));
     front::serve_password(services, x, x->holder->account(),
                           [&services, x](const std::string&, nodes::authentication& accounts) {
                             return issue_confirmation(services, *x, accounts);
                           });
   };
-  const auto reply = front::json_schema::object_of(
-    {{"confirmation", front::json_schema::text(
-                        "Send this in the header Touchline-Confirmation, with the same token.")},
-     {"expires_ms", front::json_schema::number("When it expires, in milliseconds since 1970.")}});
+  const auto reply = json_schema::object_of(
+    {{"confirmation",
+      json_schema::text("Send this in the header Touchline-Confirmation, with the same token.")},
+     {"expires_ms", json_schema::number("When it expires, in milliseconds since 1970.")}});
   routes.add({"POST", "/v1/accounts/{account}/second-factor/confirmation", "factor.confirm",
               permission::signed_in, serve,
               front::route_description{
@@ -189,11 +191,11 @@ void when_confirmed(front::gateway& services, const front::shared_exchange& x,
     return then();
   const auto check = [&services, x, then = std::move(then)] {
     if (const auto why = check_unconfirmed(services, *x))
-      return x->refuse(front::problem_of(*why));
+      return x->refuse(problem_of(*why));
     then();
   };
   if (!services.pools.account_jobs.post(check, x->request.share))
-    x->refuse(front::wrong(OVERLOADED, front::server_busy()));
+    x->refuse(problem_of(OVERLOADED, server_busy()));
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
@@ -217,6 +219,14 @@ std::optional<refusal> check_join_confirmed(const front::gateway& services,
   if (has_confirmation(services, x))
     return std::nullopt;
   return refuse_if_confirmable(*client, caller, confirmation_required());
+}
+
+bool is_administrator_token(const front::gateway& services, const front::exchange& x,
+                            const std::string& other_token, const std::string& pyramid) {
+  const auto client = services.client_for(x.sender());
+  nodes::authentication tokens{*client, services.key, services.time};
+  const auto other = tokens.authenticate(other_token);
+  return other && sees_all(*other, pyramid);
 }
 
 } // namespace touchline::server

@@ -3,7 +3,9 @@
 // over one's account. See docs/adr/0119-second-factor.md.
 #pragma once
 
-#include "nodes/front/dispatch/gateway.hpp"
+#include "messages/runtime/accounts.hpp"
+#include "server/shared/gateway/gateway_fwd.hpp"
+#include "touchline/message.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -31,5 +33,9 @@ void when_confirmed(front::gateway& services, const front::shared_exchange& x,
 std::optional<refusal> check_join_confirmed(const front::gateway& services,
                                             const front::exchange& x,
                                             const std::string& other_token);
+
+/// Whether `other_token` is valid and belongs to an administrator of a league. Blocks.
+bool is_administrator_token(const front::gateway& services, const front::exchange& x,
+                            const std::string& other_token, const std::string& pyramid);
 
 } // namespace touchline::server

@@ -1,38 +1,21 @@
-// Routes about a league's accounts, and about links, each of which is an account that only reads.
-#include "server/shared/gateway/route_groups.hpp"
+// The league's uses of the gateway's own list of accounts and sign-in.
 
 #include "messages/league/privacy/committee.hpp"
 #include "messages/league/privacy/link_accounts.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/accounts/account_list.hpp"
-#include "nodes/front/api/json_schema.hpp"
-#include "server/accounts/reading_links.hpp"
+#include "nodes/front/accounts/credentials.hpp"
+#include "nodes/front/dispatch/password_messages.hpp"
+#include "nodes/front/queries/route_messages.hpp"
+#include "nodes/security/password.hpp"
+#include "server/accounts/account_routes.hpp"
+
+#include <spdlog/spdlog.h>
 
 #include <algorithm>
 
 namespace touchline::server {
-
-namespace schemas {
-
-using namespace front::json_schema;
-
-namespace {
-
-json new_link_schema() {
-  return object_of(
-    {{"name", text("A label that says what the link is for.")},
-     {"league", text("The key of the league to read. By default, the account's own league.")},
-     {"reads", text("What the link gives access to: calendars (the default), league for "
-                    "everything that visitors to a public league can see, or team for one team's "
-                    "fixtures at /v1/team-link.")},
-     {"team", text("The key of the team, if `reads` is team, which is then the default.")}},
-    {"league", "reads", "team"});
-}
-
-} // namespace
-
-} // namespace schemas
 
 namespace {
 
@@ -85,7 +68,7 @@ void serve_account_list(front::gateway& services, const front::shared_exchange& 
                                 std::bind_front(show_to_colleague, std::cref(holder)));
   if (sees_all(holder, query->tenant))
     return front::list_accounts(services, x, *query);
-  x->refuse(front::wrong(
+  x->refuse(problem_of(
     FORBIDDEN,
     phrase(
       "route.cannot-list-accounts",
@@ -95,38 +78,43 @@ void serve_account_list(front::gateway& services, const front::shared_exchange& 
 
 } // namespace
 
-void add_league_account_routes(front::route_list& routes, league_services& services) {
+void add_account_list_route(front::route_list& routes, league_services& services) {
   auto& base = services.base;
   auto list
     = front::describe_account_list("List the accounts of an administrator's league or of a club "
                                    "official's teams, one page at a time");
-  list.parameters.insert(
-    list.parameters.begin(),
-    front::route_parameter{"pyramid", "query", "Only accounts of this league"});
+  list.parameters.insert(list.parameters.begin(),
+                         route_parameter{"pyramid", "query", "Only accounts of this league"});
   routes.add({"GET", "/v1/accounts", "account.list", permission::signed_in,
               std::bind_front(serve_account_list, std::ref(base)), std::move(list)});
+}
 
-  const auto links = front::on_queue(services.league_reads, [&base,
-                                                             &services](const front::exchange& x) {
-    // Only a node's own router knows the revision.
-    const auto& router = base.around.routes ? *base.around.routes : base.access.routes();
-    return answer_links(
-      x.request, x.path.field("link"), *x.holder,
-      {base.key, *base.client_for(x.sender()), services.published, router.revisions().application});
-  });
-  routes.add(
-    {"POST", "/v1/links", "link.create", permission::signed_in, links,
-     front::route_description{
-       .summary = "Create a read-only link for a calendar, a spreadsheet or a team's parents",
-       .request = {"NewLink", schemas::new_link_schema()},
-       .status = "201",
-       .response = {"MadeLink"},
-       .messages = {Link::descriptor()}}});
-  routes.add({"DELETE", "/v1/links/{link}", "link.revoke", permission::signed_in, links,
-              front::route_description{
-                .summary = "Revoke a link, so that its key stops working",
-                .parameters = {{"link", "path", "The link's ID, as returned by link.list"}},
-                .response = {"Link"}}});
+std::optional<http_problem> check_password_field(const std::string& password) {
+  if (auto why = nodes::check_password(password))
+    return problem_of(INVALID_ARGUMENT, *why, "password");
+  return std::nullopt;
+}
+
+route_response sign_in_new_account(const league_query& query, const std::string& account,
+                                   uint64_t invitation, const std::string& password,
+                                   const refusal& if_used) {
+  const auto& base = query.services.base;
+  const auto& x = query.exchange();
+  const auto client
+    = base.client_for(front::password_origin(base, x, account, front::own_network(x.request.peer)));
+  nodes::authentication accounts{*client, base.key, base.time};
+  const auto done
+    = accounts.activate(nodes::invitation_code(base.key, {account, invitation}), password);
+  if (done)
+    spdlog::info("account {} signed up from {}", account, excerpt(x.request.peer));
+  else if (done.error().code != CONFLICT)
+    return problem_response(problem_of(done.error()));
+  const auto token = accounts.log_in(account, password);
+  if (token)
+    return front::to_route_response(front::token_response(*token, base.key));
+  return problem_response(token.error().code == UNAUTHENTICATED
+                            ? problem_of(if_used)
+                            : front::password_problem(token.error(), accounts));
 }
 
 } // namespace touchline::server

@@ -3,15 +3,14 @@
 
 #include "actors/league/local_date.hpp"
 #include "actors/league/season_phrases.hpp"
-#include "actors/runtime/identity/identity.pb.h"
 #include "messages/league/administration/joining.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/matches/match_desk.hpp"
 #include "messages/league/pyramid.hpp"
-#include "nodes/application/built_in_views.hpp"
+#include "server/accounts/account_lookups.hpp"
 #include "server/accounts/account_matches.hpp"
+#include "server/accounts/account_routes.hpp"
 #include "server/shared/gateway/league_query.hpp"
-#include "server/shared/gateway/route_groups.hpp"
 #include "server/shared/reads/optional_reads.hpp"
 
 #include <algorithm>
@@ -26,22 +25,6 @@ namespace {
 
 /// Officials may still need to discuss a result for this many days after the match.
 constexpr int64_t match_contact_days = 7;
-
-/// The accounts that share a number, which is in `contact`.
-constexpr view<AccountDetails> shared_phone_view{"shared-phones", nodes::account_group};
-
-rows<AccountDetails> shared_phone_rows(const std::string& account,
-                                       const actors::IdentityState& state) {
-  if (state.shared_phone().phone().empty() || state.rights().suspended() || state.team_left())
-    return {};
-  AccountDetails row;
-  row.set_account(account);
-  row.set_name(state.rights().name());
-  row.set_role(state.rights().role());
-  *row.mutable_teams() = state.rights().teams();
-  row.set_contact(state.shared_phone().phone());
-  return {{account, std::move(row)}};
-}
 
 /// Who the officials of one match are.
 struct match_officials {
@@ -81,8 +64,7 @@ query_result<MatchContactList> read_shared_phones(const match_officials& officia
   };
   const auto rights = rights_of(query.who);
   for (const auto& league : rights.leagues())
-    if (const auto done = query.current.views().each(
-          shared_phone_view, {.prefix = league.pyramid() + '/', .limit = max_page_rows}, collect);
+    if (const auto done = each_shared_phone(query.current.views(), league.pyramid(), collect);
         !done)
       return tl::unexpected{done.error()};
   MatchContacts reply;
@@ -125,7 +107,7 @@ query_result<MatchContactList> list_match_contacts(const MatchContactList& asked
 } // namespace
 
 void add_contact_query(application& app) {
-  app.view(shared_phone_view, "identity", shared_phone_rows);
+  add_shared_phone_view(app);
   add_league_query<MatchContactList>(app, list_match_contacts, league_pool);
 }
 

@@ -3,11 +3,10 @@
 #include "messages/league/administration/own_account.hpp"
 #include "messages/league/matches/account_matches.hpp"
 #include "messages/runtime/account_name.hpp"
-#include "nodes/access/connect_access.hpp"
 #include "server/accounts/account_matches.hpp"
+#include "server/accounts/account_routes.hpp"
 #include "server/accounts/reading_links.hpp"
 #include "server/shared/gateway/league_query.hpp"
-#include "server/shared/gateway/route_groups.hpp"
 
 namespace touchline::server {
 
@@ -16,10 +15,10 @@ namespace {
 query_result<RightsGet> list_own_rights(const RightsGet&, const league_query& query) {
   auto rights = rights_of(query.who);
   rights.set_public_reads(query.services.base.config.public_reads);
-  rights.set_has_cluster(dynamic_cast<nodes::cluster_access*>(&query.access) != nullptr);
+  rights.set_has_cluster(query.services.has_cluster());
   auto& hosting = query.services.hosting;
-  if (const auto terms = hosting.wait_for(std::string{tenant_of_account(query.who.account())},
-                                          front::consistency::leader, rules_timeout_ms)) {
+  if (const auto terms
+      = hosting.wait_for(std::string{tenant_of_account(query.who.account())}, rules_timeout_ms)) {
     if ((*terms)->has_suspension())
       rights.set_suspension_reason((*terms)->suspension().reason());
     if (actors::has_limits(actors::effective_quotas(**terms, hosting.configured())))
@@ -43,10 +42,7 @@ query_result<AccountMatchesRequest> list_own_matches(const AccountMatchesRequest
 }
 
 query_result<LinkList> list_own_links(const LinkList& asked, const league_query& query) {
-  auto& base = query.services.base;
-  auto links
-    = list_links(asked.league(), query.who,
-                 {base.key, *base.client_for(query.current.caller()), query.services.published});
+  auto links = list_links(asked.league(), query);
   if (!links)
     return query.current.reject(links.error());
   return std::move(*links);

@@ -1,10 +1,9 @@
 // The lists of applications and of clubs' answers.
-#include "actors/runtime/identity/email_index.hpp"
 #include "messages/league/clubs/clubs.hpp"
 #include "messages/league/money/ledger_links.hpp"
 #include "messages/league/privacy/account_rights.hpp"
 #include "messages/league/privacy/disclosure.hpp"
-#include "nodes/application/built_in_views.hpp"
+#include "server/accounts/account_lookups.hpp"
 #include "server/entries/entry_routes.hpp"
 #include "server/entries/erased_applications.hpp"
 #include "server/shared/gateway/league_query.hpp"
@@ -29,10 +28,11 @@ query_result<EntryList> list_applications(const EntryList& asked, const league_q
   reply.mutable_forms()->Add(forms->begin(), forms->end());
   if (entries->empty())
     return reply;
-  std::map<std::string, std::vector<EntryApplication*>> by_address;
-  for (const auto& x : *entries)
-    by_address[actors::email_digest(x.applicant().mail())].push_back(
-      &(*reply.add_applications() = x));
+  std::vector<std::string> addresses;
+  for (const auto& x : *entries) {
+    *reply.add_applications() = x;
+    addresses.push_back(x.applicant().mail());
+  }
   ClubList question;
   question.set_pyramid(asked.pyramid());
   const auto clubs = query.current.ask(question);
@@ -42,16 +42,15 @@ query_result<EntryList> list_applications(const EntryList& asked, const league_q
   for (const auto& club : clubs->clubs())
     for (const auto& account : club.officials())
       club_of[account] = club.club();
-  const auto note_official = [&](const AccountDetails& account) {
-    if (!account.mail().empty() && !account.suspended() && club_of.contains(account.account()))
-      for (auto* entry : by_address[actors::email_digest(account.mail())])
-        entry->add_clubs(club_of[account.account()]);
-    return true;
-  };
-  return views
-    .each(nodes::account_view, {.prefix = asked.pyramid() + '/', .limit = max_page_rows},
-          note_official)
-    .map([&reply] { return std::move(reply); });
+  const auto accounts = find_accounts_by_email(views, asked.pyramid(), addresses);
+  if (!accounts)
+    return tl::unexpected{accounts.error()};
+  auto found = accounts->begin();
+  for (auto& entry : *reply.mutable_applications())
+    for (const auto& account : *found++)
+      if (const auto club = club_of.find(account); club != club_of.end())
+        entry.add_clubs(club->second);
+  return reply;
 }
 
 /// They need not confirm their entry a second time.

@@ -8,20 +8,21 @@
 #include "actors/league/league_hosting/league_hosting.hpp"
 #include "actors/league/league_values.hpp"
 #include "messages/league/field_names.hpp"
+#include "messages/runtime/direct_json.hpp"
 #include "messages/runtime/mail_address.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/front/accounts/credentials.hpp"
-#include "nodes/front/api/json_schema.hpp"
-#include "nodes/front/api/operation_response.hpp"
-#include "nodes/front/http/common_phrases.hpp"
-#include "nodes/front/http/json_response.hpp"
+#include "server/accounts/account_lookups.hpp"
 #include "server/accounts/link_request_limits.hpp"
 #include "server/entries/entry_email.hpp"
 #include "server/entries/erased_applications.hpp"
 #include "server/quotas/quota_demand.hpp"
+#include "server/quotas/write_gate.hpp"
 #include "server/shared/formats/email_language.hpp"
+#include "server/shared/gateway/league_route.hpp"
 #include "server/shared/structure/entry_views.hpp"
+#include "text/json_schema.hpp"
 #include "touchline/entity_access.hpp"
+#include "touchline/http_problem.hpp"
 #include "touchline/signing.hpp"
 
 #include <algorithm>
@@ -32,16 +33,16 @@ namespace touchline::server {
 namespace {
 
 constexpr std::array application_fields{
-  front::credential_field{"team_name", "string", true, "The team's name"},
-  front::credential_field{"club_name", "string", false, "The club's name. By default, the team's"},
-  front::credential_field{"stadium", "string", false, "The name of the home ground"},
-  front::credential_field{"name", "string", true, "The applicant's name"},
-  front::credential_field{"mail", "string", true, "The email address to confirm"},
-  front::credential_field{"contact", "string", false, "The applicant's phone number"},
-  front::credential_field{"text", "string", false, "A message to the league"},
-  front::credential_field{"language", "string", false, "The language of emails, such as de"}};
+  body_field{"team_name", true, "The team's name"},
+  body_field{"club_name", false, "The club's name. By default, the team's"},
+  body_field{"stadium", false, "The name of the home ground"},
+  body_field{"name", true, "The applicant's name"},
+  body_field{"mail", true, "The email address to confirm"},
+  body_field{"contact", false, "The applicant's phone number"},
+  body_field{"text", false, "A message to the league"},
+  body_field{"language", false, "The language of emails, such as de"}};
 constexpr std::array entry_link_fields{
-  front::credential_field{"code", "string", true, "The last part of the link in the email"}};
+  body_field{"code", true, "The last part of the link in the email"}};
 
 enum class entry_link_use : uint8_t { read, confirm, withdraw };
 
@@ -63,12 +64,11 @@ refusal too_many_applications() {
                                           "Try again tomorrow, or contact the league.")};
 }
 
-tl::expected<EntryApplication, front::problem> read_application(
-  const front::http_request& request) {
-  const auto body = front::read_credentials(application_fields, request);
+tl::expected<EntryApplication, http_problem> read_application(const route_request& request) {
+  const auto body = read_body(request, application_fields);
   if (!body)
     return tl::unexpected{body.error()};
-  const auto text = [&body](const char* field) { return body->value(field, ""); };
+  const auto text = [&body](const char* field) { return body->text(field); };
   const auto check_optional = [&text](const field_name& what, const char* field) {
     return text(field).empty() ? std::nullopt : check_name(what, text(field));
   };
@@ -86,7 +86,7 @@ tl::expected<EntryApplication, front::problem> read_application(
     {"text", actors::check_entry_text(text("text"))}};
   for (const auto& check : checks)
     if (const auto& why = check.second)
-      return tl::unexpected{front::wrong(INVALID_ARGUMENT, *why, check.first)};
+      return tl::unexpected{problem_of(INVALID_ARGUMENT, *why, check.first)};
   EntryApplication entry;
   entry.set_team_name(text("team_name"));
   entry.set_club_name(text(text("club_name").empty() ? "team_name" : "club_name"));
@@ -106,34 +106,32 @@ class entry_handler {
 public:
   explicit entry_handler(league_services& services)
     : services_{services},
-      base_{services.base},
-      limits_{services.base,
-              {max_entries_per_ip_address, max_entries_per_recipient, max_entries_per_league}} {}
+      limits_{{max_entries_per_ip_address, max_entries_per_recipient, max_entries_per_league}} {}
 
-  front::http_response list_forms(const front::exchange& x) {
-    const auto forms = forms_of(x.path.field("pyramid"));
+  route_response list_forms(const route_request& request, const league_query&) {
+    const auto forms = forms_of(request.parameter("pyramid"));
     if (!forms)
-      return front::response_of(front::problem_of(forms.error()));
+      return problem_response(problem_of(forms.error()));
     EntryForms reply;
-    reply.set_sends_email(base_.config.sends_mail);
+    reply.set_sends_email(services_.base.config.sends_mail);
     for (const auto& form : *forms)
       if (is_public_form(form))
         *reply.add_forms() = form;
-    return front::json_response(nlohmann::json::parse(front::answer_json(reply)));
+    return json_reply(nlohmann::json::parse(plain_json(reply)));
   }
 
-  front::http_response apply(const front::exchange& x) {
-    const auto entry = read_application(x.request);
+  route_response apply(const route_request& request, const league_query& query) {
+    const auto entry = read_application(request);
     if (!entry)
-      return front::response_of(entry.error());
-    const auto pyramid = x.path.field("pyramid");
-    const auto form = open_form(pyramid, x.path.field("form"));
+      return problem_response(entry.error());
+    const auto pyramid = request.parameter("pyramid");
+    const auto form = open_form(pyramid, request.parameter("form"));
     if (!form)
-      return front::response_of(front::problem_of(form.error()));
-    if (auto why = limits_.take(x, entry->applicant().mail(), pyramid))
-      return front::response_of(*why);
+      return problem_response(problem_of(form.error()));
+    if (auto why = limits_.take(request, query, entry->applicant().mail(), pyramid))
+      return problem_response(*why);
     if (auto why = check_league_has_room(pyramid))
-      return front::response_of(front::problem_of(*why));
+      return problem_response(problem_of(*why));
     constexpr size_t id_bytes = 16;
     EntryApply start;
     start.set_pyramid(pyramid);
@@ -142,33 +140,33 @@ public:
     details.set_form(form->form());
     details.set_title(form->terms().title());
     const auto started = ask(start);
-    return started ? front::json_response({{"mail", entry->applicant().mail()}})
-                   : front::response_of(front::problem_of(started.error()));
+    return started ? json_reply({{"mail", entry->applicant().mail()}})
+                   : problem_response(problem_of(started.error()));
   }
 
-  front::http_response follow_link(entry_link_use use, const front::exchange& x) {
-    const auto body = front::read_credentials(entry_link_fields, x.request);
+  route_response follow_link(entry_link_use use, const route_request& request) {
+    const auto body = read_body(request, entry_link_fields);
     if (!body)
-      return front::response_of(body.error());
-    auto entry = linked_application(body->value("code", ""));
+      return problem_response(body.error());
+    auto entry = linked_application(body->text("code"));
     // Requests that would change nothing are not sent, so that they cannot fill the journal.
     if (entry && use == entry_link_use::confirm
         && entry->stage() == EntryApplication::UNCONFIRMED) {
       if (auto why = check_confirmation(*entry))
-        return front::response_of(front::problem_of(*why));
-      end_erased_applications(*client(), *base_.views.reader(), entry->pyramid());
+        return problem_response(problem_of(*why));
+      end_erased_applications(*client(), *services_.base.views.reader(), entry->pyramid());
       entry = respond(*entry, false);
     } else if (entry && use == entry_link_use::withdraw && actors::is_undecided(*entry)) {
       entry = respond(*entry, true);
     }
-    return entry ? front::json_response(nlohmann::json::parse(front::answer_json(*entry)))
-                 : front::response_of(front::problem_of(entry.error()));
+    return entry ? json_reply(nlohmann::json::parse(plain_json(*entry)))
+                 : problem_response(problem_of(entry.error()));
   }
 
 private:
   /// Without the IP address, which would outlive the application in the register's records.
-  std::unique_ptr<actors::client> client() const {
-    return base_.client_for({.account = {}, .from = "entry form"});
+  std::unique_ptr<entity_client> client() const {
+    return services_.client({.account = {}, .from = "entry form"});
   }
 
   template <class Message>
@@ -184,12 +182,13 @@ private:
       return refuse(terms.error().code, terms.error().detail);
     if ((*terms)->has_suspension())
       return std::vector<EntryForm>{};
-    return read_forms_without_erased(*base_.views.reader(), pyramid, base_.time.now_ms());
+    return read_forms_without_erased(*services_.base.views.reader(), pyramid,
+                                     services_.base.time.now_ms());
   }
 
   tl::expected<EntryForm, refusal> open_form(const std::string& pyramid,
                                              const std::string& number) {
-    if (!base_.config.sends_mail)
+    if (!services_.base.config.sends_mail)
       return tl::unexpected{entries_need_email()};
     const auto forms = forms_of(pyramid);
     if (!forms)
@@ -213,18 +212,18 @@ private:
       return refusal{terms.error().code, terms.error().detail};
     const auto emails
       = actors::effective_quotas(**terms, services_.hosting.configured()).emails_per_day();
-    const auto count
-      = base_.views.reader()->count(application_view, {.prefix = {pyramid, "unconfirmed"}});
+    const auto count = services_.base.views.reader()->count(application_view,
+                                                            {.prefix = {pyramid, "unconfirmed"}});
     if (!count)
       return count.error();
     if (*count >= max_unconfirmed_entries || (emails > 0 && *count >= emails)
-        || services_.writes.check_room({}, pyramid, {}))
+        || services_.get<write_gate>().check_room({}, pyramid, {}))
       return too_many_applications();
     return std::nullopt;
   }
 
   tl::expected<EntryApplication, refusal> linked_application(const std::string& code) const {
-    const auto key = base_.key.unseal(mail::entry_code_purpose, code);
+    const auto key = services_.base.key.unseal(mail::entry_code_purpose, code);
     if (!key)
       return tl::unexpected{invalid_entry_link()};
     EntryGet question;
@@ -232,28 +231,29 @@ private:
     question.set_application(key->substr(key->find('/') + 1));
     auto entry = ask(question);
     // The workflow's own timer waits while the clock is in doubt.
-    if (entry ? entry->expires_ms() <= base_.time.now_ms() || actors::has_lost_address(*entry)
-              : entry.error().code == NOT_FOUND)
+    if (entry
+          ? entry->expires_ms() <= services_.base.time.now_ms() || actors::has_lost_address(*entry)
+          : entry.error().code == NOT_FOUND)
       return tl::unexpected{invalid_entry_link()};
     return entry;
   }
 
   /// Checked only now, so that nobody can use the form to find out who has applied.
   std::optional<refusal> check_confirmation(const EntryApplication& entry) {
-    if (auto why = services_.writes.check_not_suspended({}, entry.pyramid()))
+    if (auto why = services_.get<write_gate>().check_not_suspended({}, entry.pyramid()))
       return why;
-    const auto others
-      = read_entry_rows(*base_.views.reader(), application_view, {entry.pyramid(), "confirmed"});
+    const auto others = read_entry_rows(*services_.base.views.reader(), application_view,
+                                        {entry.pyramid(), "confirmed"});
     if (!others)
       return others.error();
     if (others->size() >= max_confirmed_entries)
       return too_many_applications();
-    const auto mailbox = mailbox_hash(base_.key, entry.applicant().mail());
+    const auto mailbox = mailbox_hash(services_.base.key, entry.applicant().mail());
     int count = 0;
     for (const auto& x : *others) {
       if (x.form() != entry.form() || x.application() == entry.application()
           || !actors::is_undecided(x) || check_mail_address(x.applicant().mail())
-          || mailbox_hash(base_.key, x.applicant().mail()) != mailbox)
+          || mailbox_hash(services_.base.key, x.applicant().mail()) != mailbox)
         continue;
       if (actors::is_same_name(x.team_name(), entry.team_name()))
         return refusal{ALREADY_EXISTS, phrase("entries.duplicate",
@@ -279,7 +279,6 @@ private:
   }
 
   league_services& services_;
-  front::gateway& base_;
   link_request_limits limits_;
 };
 
@@ -307,7 +306,7 @@ void free_erased_places(league_services& services, const front::shared_exchange&
     then();
   };
   if (!services.league_reads.post(job, x->request.share))
-    x->refuse(front::wrong(OVERLOADED, front::server_busy()));
+    x->refuse(problem_of(OVERLOADED, server_busy()));
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
@@ -325,45 +324,47 @@ std::optional<refusal> check_entry_command(const front::exchange& x) {
   return std::nullopt;
 }
 
-void add_entry_routes(front::route_list& routes, league_services& services) {
-  const auto handler = std::make_shared<entry_handler>(services);
-  auto& pool = services.base.queries.queue_of(query_pool{}.name);
-  constexpr front::route_parameter pyramid{"pyramid", "path", "The league's key, such as en"};
-  routes.add(
-    {"GET", "/v1/pyramids/{pyramid}/open-entry-forms", "entry.forms", permission::anyone,
-     front::on_queue(pool, std::bind_front(&entry_handler::list_forms, handler)),
-     front::route_description{.summary = "List a league's open entry forms, even if it is private",
-                              .parameters = {pyramid},
-                              .response = {"EntryForms"},
-                              .messages = {EntryForms::descriptor()}}});
-  const front::named_schema sent{
-    "SentApplication",
-    front::json_schema::object_of(
-      {{"mail", front::json_schema::text("The address that the link is for.")}})};
-  routes.add({"POST", "/v1/pyramids/{pyramid}/entry-forms/{form}/applications", "entry.send",
-              permission::anyone,
-              front::on_queue(pool, std::bind_front(&entry_handler::apply, handler)),
-              front::route_description{
-                .summary = "Apply to enter a team, and get a confirmation link by email",
-                .parameters = {pyramid, {"form", "path", "The form's number", "integer"}},
-                .request = {"ApplicationRequest", front::credentials_schema(application_fields)},
-                .response = sent}});
-  const auto add_link_route = [&](const char* path, const char* name, entry_link_use use,
-                                  const char* summary) {
-    routes.add({"POST", path, name, permission::anyone,
-                front::on_queue(pool, std::bind_front(&entry_handler::follow_link, handler, use)),
-                front::route_description{
-                  .summary = summary,
-                  .request = {"ApplicationLink", front::credentials_schema(entry_link_fields)},
-                  .response = {"EntryApplication"},
-                  .messages = {EntryApplication::descriptor()}}});
+void start_entries(league_services& services) {
+  services.add<entry_handler>(services);
+}
+
+void add_entry_routes(application& app) {
+  const auto add = [&app](const char* http, auto function, const char* name,
+                          const char* description, route_api api) {
+    add_league_route(app, http, service_member<entry_handler>(function),
+                     {.name = name,
+                      .allow = permission::anyone,
+                      .content_type = json_media_type,
+                      .description = description,
+                      .queue = default_pool_queue,
+                      .api = std::move(api)});
   };
-  add_link_route("/v1/entry/check", "entry.check", entry_link_use::read,
-                 "Get the application that a link is for");
-  add_link_route("/v1/entry/confirmation", "entry.confirm", entry_link_use::confirm,
-                 "Confirm an application, which takes a place or joins the waiting list");
-  add_link_route("/v1/entry/withdrawal", "entry.withdraw", entry_link_use::withdraw,
-                 "Withdraw an application, unless it has been decided");
+  constexpr route_parameter pyramid{"pyramid", "path", "The league's key, such as en"};
+  add(
+    "GET /v1/pyramids/{pyramid}/open-entry-forms", &entry_handler::list_forms, "entry.forms",
+    "List a league's open entry forms, even if it is private",
+    {.parameters = {pyramid}, .response = {"EntryForms"}, .messages = {EntryForms::descriptor()}});
+  const auto sent
+    = json_schema::object_of({{"mail", json_schema::text("The address that the link is for.")}});
+  add("POST /v1/pyramids/{pyramid}/entry-forms/{form}/applications", &entry_handler::apply,
+      "entry.send", "Apply to enter a team, and get a confirmation link by email",
+      {.parameters = {pyramid, {"form", "path", "The form's number", "integer"}},
+       .request = {"ApplicationRequest", schema_of_body(application_fields)},
+       .response = {"SentApplication", sent.dump()}});
+  const auto following = [](entry_link_use use) {
+    return [use](entry_handler& handler, const route_request& request, const league_query&) {
+      return handler.follow_link(use, request);
+    };
+  };
+  const route_api link{.request = {"ApplicationLink", schema_of_body(entry_link_fields)},
+                       .response = {"EntryApplication"},
+                       .messages = {EntryApplication::descriptor()}};
+  add("POST /v1/entry/check", following(entry_link_use::read), "entry.check",
+      "Get the application that a link is for", link);
+  add("POST /v1/entry/confirmation", following(entry_link_use::confirm), "entry.confirm",
+      "Confirm an application, which takes a place or joins the waiting list", link);
+  add("POST /v1/entry/withdrawal", following(entry_link_use::withdraw), "entry.withdraw",
+      "Withdraw an application, unless it has been decided", link);
 }
 
 } // namespace touchline::server

@@ -20,8 +20,9 @@ inline constexpr uint32_t max_confirmed_entries = 2'000;
 /// Undecided applications from one mailbox in one form.
 inline constexpr int max_entries_per_mailbox = 5;
 
-/// The routes for applicants. `services` must outlive them.
-void add_entry_routes(front::route_list& routes, league_services& services);
+/// The routes for applicants, and the service that they need.
+void add_entry_routes(application& app);
+void start_entries(league_services& services);
 
 /// The lists for administrators and clubs.
 void add_entry_queries(application& app);

@@ -6,9 +6,9 @@
 #include "messages/league/matches/grounds.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/record.pb.h"
-#include "nodes/front/http/common_phrases.hpp"
 #include "server/shared/reads/optional_reads.hpp"
 #include "server/shared/structure/league_structure.hpp"
+#include "touchline/http_problem.hpp"
 
 #include <algorithm>
 #include <map>
@@ -89,12 +89,13 @@ bool is_entered(const FixtureList& list, const std::string& team) {
 
 /// The team's cups, and its division if `own` is a cup. A calendar that lacked one of them would
 /// delete its matches from subscribers' calendars, so any failure fails the whole read.
-tl::expected<std::vector<calendar_part>, front::problem> other_competitions(
-  front::gateway& runtime, const FixtureList& own, const std::string& team) {
+tl::expected<std::vector<calendar_part>, http_problem> other_competitions(front::gateway& runtime,
+                                                                          const FixtureList& own,
+                                                                          const std::string& team) {
   const auto stored
     = read_stored_league(*runtime.views.reader(), std::string{pyramid_of(own.league())});
   if (!stored)
-    return tl::unexpected{front::problem_of(stored.error())};
+    return tl::unexpected{problem_of(stored.error())};
   optional_reads reads{runtime.access};
   std::vector<calendar_part> out;
   for (const auto& [key, x] : stored->competitions) {
@@ -107,14 +108,14 @@ tl::expected<std::vector<calendar_part>, front::problem> other_competitions(
     const auto address
       = std::string{"fixture-manager/"}.append(key).append("/").append(own.season());
     if (const auto written = runtime.access.wait_for(address); !written)
-      return tl::unexpected{front::problem_of(written.error())};
+      return tl::unexpected{problem_of(written.error())};
     const auto stamp_ms = last_change_ms(runtime.access.store(), address);
     if (!stamp_ms)
-      return tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())};
+      return tl::unexpected{problem_of(UNAVAILABLE, records_unavailable())};
     out.push_back({std::move(list), *stamp_ms});
   }
   if (const auto& failure = reads.failure())
-    return tl::unexpected{front::problem_of(*failure)};
+    return tl::unexpected{problem_of(*failure)};
   return out;
 }
 
@@ -129,7 +130,7 @@ std::optional<int64_t> last_change_ms(const storage::store& from, const std::str
   return record.handled_ms();
 }
 
-tl::expected<std::vector<calendar_part>, front::problem> read_calendar_parts(
+tl::expected<std::vector<calendar_part>, http_problem> read_calendar_parts(
   league_services& services, const Grant& reader, const std::string& team, const FixtureList& list,
   int64_t stamp_ms) {
   std::vector<calendar_part> out{{list, stamp_ms}};

@@ -18,7 +18,7 @@ std::optional<int64_t> last_change_ms(const storage::store& from, const std::str
 
 /// `list` with its home grounds, followed by the other competitions that `team` plays in that
 /// season, with only what `reader` may see of them. An empty `team` has no others. Blocks.
-tl::expected<std::vector<calendar_part>, front::problem> read_calendar_parts(
+tl::expected<std::vector<calendar_part>, http_problem> read_calendar_parts(
   league_services& services, const Grant& reader, const std::string& team, const FixtureList& list,
   int64_t stamp_ms);
 

@@ -1,23 +1,25 @@
 // Routes that serve tables and fixtures in other forms than JSON messages.
+#include "server/exports/export_routes.hpp"
+
 #include "server/shared/formats/email_language.hpp"
-#include "server/shared/gateway/route_groups.hpp"
 
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/competitions/cup_links.hpp"
 #include "messages/league/competitions/tables.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/front/api/json_schema.hpp"
+#include "nodes/front/dispatch/message_handler.hpp"
 #include "server/exports/calendar_parts.hpp"
 #include "server/exports/renderings.hpp"
 #include "server/shared/gateway/moved_teams.hpp"
+#include "text/json_schema.hpp"
 #include "text/percent_encoding.hpp"
 
 namespace touchline::server {
 
 namespace schemas {
 
-using namespace front::json_schema;
+using namespace json_schema;
 
 namespace {
 
@@ -44,9 +46,16 @@ json positions_schema() {
 
 namespace {
 
+constexpr route_parameter league_in_path{"league", "path", "The division's key, such as en.1"};
+constexpr route_parameter season_in_path{"season", "path", "The season's key, such as 2022-23"};
+
+std::string season_path(const std::string& rest) {
+  return "/v1/leagues/{league}/seasons/{season}/" + rest;
+}
+
 /// The form in which a request wants its answer.
 using rendering_choice
-  = std::function<tl::expected<front::rendering, front::problem>(front::exchange&)>;
+  = std::function<tl::expected<front::rendering, http_problem>(front::exchange&)>;
 
 front::rendering calendar_of(league_services& services, const front::exchange& x,
                              const std::string& team) {
@@ -94,7 +103,7 @@ void read_for_calendar(league_services& services, const front::shared_exchange& 
       if (reply.code == UNSUPPORTED)
         return then(body);
       if (!reply.ok() || !body.ParseFromString(reply.body))
-        return x->refuse(front::problem_of({reply.ok() ? DAMAGED : reply.code, reply.text}));
+        return x->refuse(problem_of({reply.ok() ? DAMAGED : reply.code, reply.text}));
       then(body);
     });
 }
@@ -107,9 +116,9 @@ void serve_current_calendar(league_services& services, front::message_handler& m
                                                                   const std::string& season) {
     if (season.empty())
       return x->refuse(
-        front::wrong(NOT_FOUND, phrase("route.team-without-season",
-                                       "{team, team} have not been entered in a season yet.",
-                                       {{"team", excerpt(team)}})));
+        problem_of(NOT_FOUND, phrase("route.team-without-season",
+                                     "{team, team} have not been entered in a season yet.",
+                                     {{"team", excerpt(team)}})));
     x->where.found = services.base.routes.find(number_of<FixtureListGet>);
     x->where.fields = {{"league", league}, {"season", season}};
     x->shown = calendar_of(services, *x, team);
@@ -140,7 +149,7 @@ void serve_current_calendar(league_services& services, front::message_handler& m
   });
 }
 
-constexpr front::route_parameter export_language_parameter{
+constexpr route_parameter export_language_parameter{
   "language", "query", "Write the file for people who speak this language, such as de"};
 
 /// Empty if none is asked for, and English if there is no translation.
@@ -153,11 +162,10 @@ csv_audience csv_audience_of(front::exchange& x) {
   return {take_parameter(x.request.query, "locale"), export_language_of(x)};
 }
 
-tl::expected<front::rendering, front::problem> fixtures_csv_of(front::exchange& x) {
+tl::expected<front::rendering, http_problem> fixtures_csv_of(front::exchange& x) {
   const auto postponed = take_parameter(x.request.query, "postponed_from");
   if (!postponed.empty() && postponed != "true" && postponed != "false")
-    return tl::unexpected{
-      front::wrong(INVALID_ARGUMENT, "`postponed_from` must be true or false.")};
+    return tl::unexpected{problem_of(INVALID_ARGUMENT, "`postponed_from` must be true or false.")};
   return as_fixtures_csv(csv_audience_of(x), false, postponed == "true");
 }
 
@@ -210,7 +218,7 @@ void add_spreadsheet_routes(front::route_list& routes, league_services& services
 
 void add_calendar_routes(front::route_list& routes, league_services& services,
                          front::message_handler& messages) {
-  const front::route_parameter team{"team", "path", "The team's key"};
+  const route_parameter team{"team", "path", "The team's key"};
   const auto of_season
     = rendered<FixtureListGet>(services, messages, [&services](front::exchange& x) {
         return calendar_of(services, x, x.path.field("team"));

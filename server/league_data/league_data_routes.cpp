@@ -1,15 +1,16 @@
 // Downloading all data of a league as one file, and loading such a file.
+#include "server/league_data/league_data_routes.hpp"
+
 #include "messages/league/administration/leagues.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/permissions.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/http/json_response.hpp"
 #include "nodes/tenants/tenant_download.hpp"
 #include "nodes/tenants/tenant_load.hpp"
-#include "server/shared/gateway/route_groups.hpp"
+#include "text/json_schema.hpp"
 #include "text/percent_encoding.hpp"
 
 #include <spdlog/spdlog.h>
@@ -34,12 +35,12 @@ front::http_response league_file_response(nodes::league_access& access, const st
                                           const front::exchange& x) {
   const auto keys = nodes::tenants_to_download(access, key);
   if (!keys)
-    return front::response_of(front::problem_of(keys.error()));
+    return front::response_of(problem_of(keys.error()));
   if (!administers_all(*x.holder, *keys))
     return front::response_of(administrators_only());
   auto file = nodes::download_tenants(access, *keys);
   if (!file)
-    return front::response_of(front::problem_of(file.error()));
+    return front::response_of(problem_of(file.error()));
   spdlog::info("account {} downloaded the league {}", x.holder->account(), keys->front());
   front::http_response out;
   out.body = std::move(*file);
@@ -53,7 +54,7 @@ front::http_response league_file_response(nodes::league_access& access, const st
 void serve_league_download(league_services& services, const front::shared_exchange& x) {
   const std::string key{pyramid_of(x->path.field("league"))};
   if (auto why = check_key(field_names::league_key, key))
-    return x->refuse(front::wrong(INVALID_ARGUMENT, *why, "league"));
+    return x->refuse(problem_of(INVALID_ARGUMENT, *why, "league"));
   if (!administers_all(*x->holder, {key}))
     return x->refuse(administrators_only());
   front::run_on(services.league_moves, x,
@@ -64,7 +65,7 @@ front::http_response league_load_response(league_services& services, bool replac
                                           const front::exchange& x) {
   const auto file = nodes::tenant_file::open(x.request.body);
   if (!file)
-    return front::response_of(front::problem_of(file.error()));
+    return front::response_of(problem_of(file.error()));
   const auto loaded = nodes::check_tenant_file(*file, nodes::file_source::anybody)
                         .and_then([&](const nodes::checked_entities& checked) {
                           return nodes::load_tenant_file(
@@ -72,7 +73,7 @@ front::http_response league_load_response(league_services& services, bool replac
                             {replace, x.sender(), [&] { return services.is_closing.load(); }});
                         });
   if (!loaded)
-    return front::response_of(front::problem_of(loaded.error()));
+    return front::response_of(problem_of(loaded.error()));
   spdlog::info("account {} loaded the league {}", x.holder->account(), file->tenants().front());
   for (const auto& key : file->tenants())
     services.rules.forget(key);
@@ -87,25 +88,25 @@ void serve_league_load(league_services& services, const front::shared_exchange& 
   auto query = x->request.query;
   const auto replace = take_parameter(query, "replace");
   if (!query.empty() || (!replace.empty() && replace != "true" && replace != "false"))
-    return x->refuse(front::wrong(
+    return x->refuse(problem_of(
       INVALID_ARGUMENT, "The only parameter is replace, which is true or false.", "replace"));
   const auto role = x->holder->role();
   // The key of an account's own league is in use, at least by that account.
   if ((role != OPERATOR && role != LEAGUE_ADMINISTRATOR)
       || !tenant_of_account(x->holder->account()).empty())
-    return x->refuse(front::wrong(
+    return x->refuse(problem_of(
       FORBIDDEN, phrase("load.not-permitted", "Only an account that can create leagues on this "
                                               "server can load one. Ask a server administrator.")));
   if (role != OPERATOR && replace == "true")
     return x->refuse(
-      front::wrong(FORBIDDEN, phrase("load.replace-needs-operator",
-                                     "Only a server administrator can replace a league's data.")));
+      problem_of(FORBIDDEN, phrase("load.replace-needs-operator",
+                                   "Only a server administrator can replace a league's data.")));
   front::run_on(services.league_moves, x,
                 std::bind_front(league_load_response, std::ref(services), replace == "true"));
 }
 
 nlohmann::json loaded_league_schema() {
-  namespace schema = front::json_schema;
+  namespace schema = json_schema;
   auto keys = schema::list_of(schema::text());
   keys["description"] = "The keys of the league and of the leagues that have joined it.";
   return schema::object_of(
@@ -139,23 +140,21 @@ void add_league_data_routes(front::route_list& routes, league_services& services
 }
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
-void refuse_reads_during_load(front::route_list& routes, league_services& services) {
-  for (auto& route : routes.all) {
-    const auto* parameter = route.path.starts_with("/v1/leagues/{league}")     ? "league"
-                            : route.path.starts_with("/v1/pyramids/{pyramid}") ? "pyramid"
-                                                                               : nullptr;
-    if (!parameter || route.method != "GET")
-      continue;
-    route.handle = [&services, parameter, handle = route.handle](const front::shared_exchange& x) {
-      services.sources_for(*x).published.find_league(
-        std::string{pyramid_of(x->path.field(parameter))},
-        [x, handle](const tl::expected<publication, front::problem>& shown) {
-          if (!shown && shown.error().code == CONFLICT)
-            return x->refuse(shown.error());
-          handle(x);
-        });
-    };
-  }
+void refuse_reads_during_load(front::custom_route& route, league_services& services) {
+  const auto* parameter = route.path.starts_with("/v1/leagues/{league}")     ? "league"
+                          : route.path.starts_with("/v1/pyramids/{pyramid}") ? "pyramid"
+                                                                             : nullptr;
+  if (!parameter || route.method != "GET")
+    return;
+  route.handle = [&services, parameter, handle = route.handle](const front::shared_exchange& x) {
+    services.sources_for(*x).published.find_league(
+      std::string{pyramid_of(x->path.field(parameter))},
+      [x, handle](const tl::expected<publication, http_problem>& shown) {
+        if (!shown && shown.error().code == CONFLICT)
+          return x->refuse(shown.error());
+        handle(x);
+      });
+  };
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 

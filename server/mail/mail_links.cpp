@@ -1,13 +1,13 @@
-#include "server/mail/mail_links.hpp"
-
+// The page behind the unsubscribe link in an email. It needs no script.
 #include "actors/league/league_accounts/account_mail.hpp"
 #include "messages/league/administration/mail.hpp"
 #include "messages/runtime/accounts.hpp"
-#include "nodes/front/http/problem.hpp"
+#include "server/mail/mail_routes.hpp"
 #include "server/mail/subscription_key.hpp"
 #include "server/shared/formats/email_language.hpp"
 #include "server/shared/formats/html.hpp"
-#include "touchline/signing.hpp"
+#include "server/shared/gateway/league_route.hpp"
+#include "touchline/http_problem.hpp"
 
 #include <algorithm>
 #include <string_view>
@@ -16,18 +16,16 @@ namespace touchline::server {
 
 namespace {
 
-constexpr size_t command_id_bytes = 16;
-
 /// The browser's preferred language, for a page that is about no known account.
-const mail::email_language& browser_language(const front::http_request& request) {
+const mail::email_language& browser_language(const route_request& request) {
   return mail::language_tagged(request.header("accept-language").substr(0, 2));
 }
 
-front::http_response page(unsigned status, const mail::email_language& language,
-                          const phrase& sentence, const std::string& form = {}) {
+route_response page(unsigned status, const mail::email_language& language, const phrase& sentence,
+                    const std::string& form = {}) {
   const auto title = language.text_of(phrase("email.page-title", "Email preferences"));
   const auto note = language.translation_note();
-  front::http_response out;
+  route_response out;
   out.status = status;
   out.body = "<!DOCTYPE html>\n<html lang=\"" + language.tag
              + "\"><head><meta charset=\"utf-8\">"
@@ -35,16 +33,17 @@ front::http_response page(unsigned status, const mail::email_language& language,
              + title + "</title></head><body><h1>" + title + "</h1>\n<p>"
              + pages::html{language.text_of(sentence)}.markup() + "</p>\n" + form
              + (note.empty() ? "" : "<p><small>" + note + "</small></p>\n") + "</body></html>\n";
-  out.set("Content-Type", "text/html; charset=utf-8");
-  out.set("Content-Language", language.tag);
-  out.set("Cache-Control", "no-store");
-  out.set("Content-Security-Policy",
-          "default-src 'none'; form-action 'self'; frame-ancestors 'none'");
+  out.headers = {
+    {"Content-Type", "text/html; charset=utf-8"},
+    {"Content-Language", language.tag},
+    {"Cache-Control", "no-store"},
+    {"Content-Security-Policy", "default-src 'none'; form-action 'self'; frame-ancestors 'none'"}};
+  out.has_defaults = false;
   return out;
 }
 
-front::http_response page_about(const mail::subscription& what, const std::string& name,
-                                bool is_off, const mail::email_language& language) {
+route_response page_about(const mail::subscription& what, const std::string& name, bool is_off,
+                          const mail::email_language& language) {
   const phrase_parameter account{"account", name.empty() ? what.account : name};
   const phrase_parameter emails{"emails", mail::words_of(what.kind)};
   constexpr unsigned ok = 200;
@@ -61,13 +60,13 @@ front::http_response page_about(const mail::subscription& what, const std::strin
                 + "</button></form>\n");
 }
 
-answer ask_about(const mail::subscription& what, const front::http_request& request,
-                 actors::client& client) {
-  const auto id = random_hex(command_id_bytes);
+tl::expected<AccountDetails, refusal> ask_about(const mail::subscription& what,
+                                                const route_request& request,
+                                                entity_client& client) {
   if (request.method != "POST") {
     AccountGet get;
     get.set_account(what.account);
-    return client.ask(id, get);
+    return client.ask(get);
   }
   AccountSetMail set;
   set.set_account(what.account);
@@ -75,15 +74,14 @@ answer ask_about(const mail::subscription& what, const front::http_request& requ
     set.add_on(what.kind);
   else
     set.add_off(what.kind);
-  return client.ask(id, set);
+  return client.ask(set);
 }
 
-} // namespace
-
-front::http_response answer_mail_link(const front::http_request& request, const std::string& text,
-                                      const nodes::identity_key& key, actors::client& client) {
+/// GET changes nothing, because mail scanners open links. POST unsubscribes, as mail programs do
+/// automatically (RFC 8058), or with `on=1` subscribes again.
+route_response answer_mail_link(const route_request& request, const league_query& query) {
   constexpr unsigned not_found = 404;
-  const auto what = mail::read_subscription(key, text);
+  const auto what = mail::read_subscription(*query.current.key(), request.parameter("key"));
   if (!what)
     return page(
       not_found, browser_language(request),
@@ -96,30 +94,36 @@ front::http_response answer_mail_link(const front::http_request& request, const 
                 phrase("email.always-sent",
                        "Invitations and password resets are always sent, because you need them to "
                        "sign in. To stop all email, remove your address from your account."));
-  const auto reply = ask_about(*what, request, client);
-  AccountDetails now;
-  if (reply.code == NOT_FOUND)
+  const auto account = ask_about(*what, request, *query.services.client(query.current.caller()));
+  if (!account && account.error().code == NOT_FOUND)
     return page(
       not_found, browser_language(request),
       phrase("email.no-account", "This account no longer exists, so it receives no emails."));
-  if (!reply.ok() || !now.ParseFromString(reply.body))
+  if (!account)
     return page(
-      front::http_status(reply.ok() ? DAMAGED : reply.code), browser_language(request),
+      http_status(account.error().code), browser_language(request),
       phrase(
         "email.page-unavailable",
         "The server cannot update your email preferences at the moment. Try again in a minute."));
-  const bool is_off = std::ranges::find(now.without_mail(), static_cast<int>(what->kind))
-                      != now.without_mail().end();
-  return page_about(*what, now.name(), is_off, mail::language_tagged(now.language()));
+  const bool is_off = std::ranges::find(account->without_mail(), static_cast<int>(what->kind))
+                      != account->without_mail().end();
+  return page_about(*what, account->name(), is_off, mail::language_tagged(account->language()));
 }
 
-front::http_response letter_is_on_its_way() {
-  front::http_response out;
-  out.body = "If that account exists and has an email address, a link to reset its password is on "
-             "its way. If no email arrives, ask a league administrator for help.\n";
-  out.set("Content-Type", "text/plain; charset=utf-8");
-  out.set("Cache-Control", "no-store");
-  return out;
+} // namespace
+
+void add_mail_link_routes(application& app) {
+  route_options options{
+    .name = "mail-link.get",
+    .allow = permission::anyone,
+    .description = "Show a page that says whether an account is subscribed to one kind of email",
+    .parameters = {{"key", "The last part of the unsubscribe link in an email"}},
+    .queue = "accounts"};
+  add_league_route(app, "GET /v1/mail/{key}", answer_mail_link, options);
+  options.name = "mail-link.turn-off";
+  options.description
+    = "Unsubscribe from one kind of email, or subscribe again with on=1 in the body";
+  add_league_route(app, "POST /v1/mail/{key}", answer_mail_link, options);
 }
 
 } // namespace touchline::server

@@ -1,10 +1,11 @@
-// Routes about email that need no token.
-#include "server/shared/gateway/route_groups.hpp"
+// The routes that send an email to reset a lost password.
+
+#include "server/mail/mail_routes.hpp"
 
 #include "messages/league/administration/mail.hpp"
 #include "nodes/front/accounts/credentials.hpp"
 #include "nodes/front/accounts/email_directory.hpp"
-#include "server/mail/mail_links.hpp"
+#include "nodes/front/dispatch/gateway.hpp"
 #include "touchline/signing.hpp"
 
 #include <spdlog/spdlog.h>
@@ -23,6 +24,15 @@ constexpr int64_t letter_slowness = 60;
 constexpr std::array lost_password_fields{front::credential_field{
   "user", "string", true, "An email address or a user name, in any letter case"}};
 
+front::http_response letter_is_on_its_way() {
+  front::http_response out;
+  out.body = "If that account exists and has an email address, a link to reset its password is on "
+             "its way. If no email arrives, ask a league administrator for help.\n";
+  out.set("Content-Type", "text/plain; charset=utf-8");
+  out.set("Cache-Control", "no-store");
+  return out;
+}
+
 /// Gives the same answer whether or not there is an account.
 class password_resets {
 public:
@@ -37,7 +47,7 @@ public:
       // NOT_FOUND would reveal that the account once existed.
       if (reply.ok() || reply.code == NOT_FOUND)
         return x->respond(letter_is_on_its_way());
-      auto why = front::problem_of({reply.code, reply.text});
+      auto why = problem_of({reply.code, reply.text});
       why.retry_after_ms = retry_after_ms;
       x->refuse(why);
     });
@@ -51,9 +61,9 @@ private:
     if (wait_ms == 0)
       return true;
     auto why
-      = front::wrong(OVERLOADED, phrase("email.too-many-resets",
-                                        "Too many password resets were requested from your "
-                                        "network. Check your inbox, or try again in a minute."));
+      = problem_of(OVERLOADED, phrase("email.too-many-resets",
+                                      "Too many password resets were requested from your "
+                                      "network. Check your inbox, or try again in a minute."));
     why.retry_after_ms = wait_ms * letter_slowness;
     x.refuse(why);
     return false;
@@ -88,9 +98,11 @@ private:
   }
 
   front::gateway& services_;
-  front::rate_limiter limiter_{front::rate_options{1, letters_at_once}};
+  rate_limiter limiter_{rate_options{1, letters_at_once}};
   front::email_directory directory_;
 };
+
+} // namespace
 
 void add_password_reset_routes(front::route_list& routes, front::gateway& services) {
   const auto resets = std::make_shared<password_resets>(services);
@@ -117,32 +129,6 @@ void add_password_reset_routes(front::route_list& routes, front::gateway& servic
                 .summary = "Send a password reset email for an email address or a user name",
                 .request = {"PasswordReset", front::credentials_schema(lost_password_fields)},
                 .content_type = "text/plain"}});
-}
-
-} // namespace
-
-void add_mail_routes(front::route_list& routes, front::gateway& services) {
-  add_password_reset_routes(routes, services);
-
-  const auto link
-    = front::on_queue(services.pools.account_jobs, [&services](const front::exchange& x) {
-        return answer_mail_link(x.request, x.path.field("key"), services.key,
-                                *services.client_for(x.sender()));
-      });
-  const front::route_parameter key{"key", "path",
-                                   "The last part of the unsubscribe link in an email"};
-  routes.add(
-    {"GET", "/v1/mail/{key}", "mail-link.get", permission::anyone, link,
-     front::route_description{
-       .summary = "Show a page that says whether an account is subscribed to one kind of email",
-       .parameters = {key},
-       .content_type = "text/html"}});
-  routes.add(
-    {"POST", "/v1/mail/{key}", "mail-link.turn-off", permission::anyone, link,
-     front::route_description{
-       .summary = "Unsubscribe from one kind of email, or subscribe again with on=1 in the body",
-       .parameters = {key},
-       .content_type = "text/html"}});
 }
 
 } // namespace touchline::server

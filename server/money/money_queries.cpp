@@ -1,4 +1,6 @@
 // The queries about a league's club accounts, and their spreadsheet.
+#include "server/money/money_queries.hpp"
+
 #include "actors/league/calendar.hpp"
 #include "actors/league/local_date.hpp"
 #include "actors/league/season_phrases.hpp"
@@ -17,7 +19,6 @@
 #include "server/money/money_workbook.hpp"
 #include "server/shared/formats/email_language.hpp"
 #include "server/shared/gateway/league_query.hpp"
-#include "server/shared/gateway/route_groups.hpp"
 #include "touchline/route.hpp"
 
 namespace touchline::server {
@@ -25,7 +26,7 @@ namespace touchline::server {
 namespace {
 
 const Grant& caller_of(query_context& query) {
-  return league_query{dynamic_cast<front::gateway_query&>(query)}.who;
+  return league_query{query}.who;
 }
 
 /// The reason that someone typed for a fine often names a player.

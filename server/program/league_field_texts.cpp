@@ -1,15 +1,18 @@
 #include "server/program/league_field_texts.hpp"
 
-#include "nodes/front/api/field_texts.hpp"
-
 #include <algorithm>
 
 namespace touchline::server {
 
 namespace {
 
+struct named_text {
+  std::string_view field;
+  std::string_view text;
+};
+
 /// Sorted by name.
-constexpr front::written_text league_texts[] = {
+constexpr named_text league_texts[] = {
   {"abandoned", "What happens to an abandoned match."},
   {"account",
    "The name of the account, such as en/jane, or jane for an account that belongs to no league."},
@@ -210,13 +213,13 @@ constexpr front::written_text league_texts[] = {
   {"without_goals", "Whether the match's scorers are removed."},
   {"won", "The number of matches won."},
 };
-static_assert(std::ranges::is_sorted(league_texts, {}, &front::written_text::field));
+static_assert(std::ranges::is_sorted(league_texts, {}, &named_text::field));
 
 } // namespace
 
 std::string_view league_text_of_name(std::string_view name) {
-  const auto own = front::text_in(league_texts, name);
-  return own.empty() ? front::runtime_text_of_name(name) : own;
+  const auto* found = std::ranges::lower_bound(league_texts, name, {}, &named_text::field);
+  return found != std::end(league_texts) && found->field == name ? found->text : std::string_view{};
 }
 
 } // namespace touchline::server

@@ -8,21 +8,34 @@
 #include "messages/league/site/site.hpp"
 #include "messages/runtime/queries.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/front/http/common_phrases.hpp"
+#include "nodes/front/dispatch/gateway_hooks.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
+#include "server/accounts/account_routes.hpp"
 #include "server/accounts/confirmations.hpp"
 #include "server/entries/entry_routes.hpp"
 #include "server/exports/accept_header.hpp"
+#include "server/exports/export_routes.hpp"
 #include "server/exports/renderings.hpp"
+#include "server/history/queries/history_services.hpp"
 #include "server/history/queries/league_chat.hpp"
+#include "server/league_data/league_data_routes.hpp"
+#include "server/mail/mail_routes.hpp"
+#include "server/people/requests/people_cache.hpp"
+#include "server/people/requests/people_routes.hpp"
 #include "server/people/requests/referee_check.hpp"
 #include "server/push/push_routes.hpp"
+#include "server/quotas/usage_queries.hpp"
+#include "server/quotas/write_gate.hpp"
 #include "server/seasons/clash_warnings.hpp"
 #include "server/shared/gateway/league_query.hpp"
 #include "server/shared/gateway/link_keys.hpp"
-#include "server/shared/gateway/route_groups.hpp"
 #include "server/shared/reads/optional_reads.hpp"
+#include "server/shared/settings/league_settings.hpp"
+#include "server/sign_up/sign_up_routes.hpp"
+#include "server/site/site_routes.hpp"
+#include "server/site/site_services.hpp"
 #include "text/percent_encoding.hpp"
+#include "touchline/http_problem.hpp"
 #include "touchline/signing.hpp"
 
 #include <algorithm>
@@ -35,7 +48,7 @@ namespace touchline::server {
 namespace {
 
 /// A damaged key applies wherever a key is accepted, so that the error says what is wrong with it.
-bool link_applies(const nodes::identity_key& key, const front::exchange& x) {
+bool link_applies(const signing_key& key, const front::exchange& x) {
   if (!x.is_reading || (x.where.found && is_for_built_in(*x.where.found->info)))
     return false;
   return x.operation.ends_with(".ics") || has_scope(key, x.url_credential, link_scope::league)
@@ -98,44 +111,114 @@ std::optional<refusal> forward_hide(league_services& services, const front::exch
 }
 
 /// Hiding a person twice changes nothing, so the caller can try again.
-front::problem hidden_in_part(const refusal& why) {
-  return front::wrong(why.code,
-                      phrase("route.hidden-in-part",
-                             "The person is now hidden in this league, but may still appear in "
-                             "the seasons of joined leagues. {problem}",
-                             {{"problem", why.text}}));
+http_problem hidden_in_part(const refusal& why) {
+  return problem_of(why.code,
+                    phrase("route.hidden-in-part",
+                           "The person is now hidden in this league, but may still appear in "
+                           "the seasons of joined leagues. {problem}",
+                           {{"problem", why.text}}));
 }
+
+/// See gateway_hooks.
+class league_hooks final : public league_gateway {
+public:
+  explicit league_hooks(front::gateway& runtime);
+
+  void add_routes(front::route_list& routes, front::message_handler& messages) override;
+  bool adopt_route(front::custom_route& route) override;
+  bool serve_unknown_path(const front::shared_exchange& x) override;
+  std::string tenant_in_url(const front::http_request& request) const override;
+  void admit_visitor(const front::shared_exchange& x, std::function<void(bool)> done) override;
+  void complete_grant(Grant stored, front::grant_callback done) override;
+  std::string take_url_credential(front::http_request& request) const override;
+  tl::expected<front::grant_source, http_problem> accept_url_credential(
+    const front::exchange& x) override;
+  std::optional<front::rendering> rendering_for(const message_info& info,
+                                                const front::http_request& request) const override;
+  void when_writable(const front::shared_exchange& x, std::function<void()> then) override;
+  void when_readable(const front::shared_exchange& x, std::function<void()> then) override;
+  void note_command(const front::exchange& x) override;
+  void filter_answer(const front::shared_exchange& x, const answer& reply,
+                     std::function<void(const answer&)> then) override;
+  bool may_follow(const Grant& who, const std::string& address) override;
+  front::entity_view view_of(const std::string& address) override;
+  void find_named_tenants(const Grant& who, front::tenant_set tenants,
+                          std::function<void(front::tenant_set)> done) override;
+  bool holds_webhooks(const std::string& tenant) override;
+  std::shared_ptr<front::chat_writer> make_chat_writer(const std::string& tenant,
+                                                       const std::string& language,
+                                                       const std::string& topic) override;
+  void show_metrics(caf::actor_system& system) const override;
+  void close() override;
+
+private:
+  bool offers_sign_up() const;
+  /// Adds the checks that all hand-written routes share.
+  void guard(front::custom_route& route);
+  void complete_answer(const front::shared_exchange& x, const answer& reply,
+                       std::function<void(const answer&)> then);
+  void conceal_answer(const front::shared_exchange& x, const answer& reply,
+                      std::function<void(const answer&)> then);
+
+  write_gate& writes_;
+};
 
 } // namespace
 
-league_services& services_of(query_context& current) {
-  return static_cast<league_hooks&>(dynamic_cast<front::gateway_query&>(current).hooks())
-    .services();
+std::shared_ptr<front::gateway_hooks> start_league_hooks(front::gateway& runtime) {
+  return std::make_shared<league_hooks>(runtime);
+}
+
+// The write gate's checks pass jobs to the shared queues, so it is added after them and closes
+// first.
+league_hooks::league_hooks(front::gateway& runtime)
+  : league_gateway{runtime},
+    writes_{services_.add<write_gate>(runtime, services_.hosting)} {
+  services_.add<site_services>(services_);
+  services_.add<people_cache>(runtime);
+  services_.add<history_services>(services_);
+  if (offers_sign_up())
+    start_sign_ups(services_);
+  start_entries(services_);
+  start_push(services_);
+}
+
+bool league_hooks::offers_sign_up() const {
+  return league_settings_in(services_.base.config.application).hosting.sign_up;
 }
 
 void league_hooks::add_routes(front::route_list& routes, front::message_handler& messages) {
   add_league_list_route(routes, services_);
   add_home_routes(routes, services_);
-  add_join_routes(routes, services_);
   add_export_routes(routes, services_, messages);
-  add_import_routes(routes, services_);
   add_league_data_routes(routes, services_);
-  add_league_account_routes(routes, services_);
+  add_account_list_route(routes, services_);
   add_confirmation_route(routes, services_.base);
   add_team_link_routes(routes, services_);
   add_person_routes(routes, services_);
   if (services_.base.config.sends_mail)
-    add_mail_routes(routes, services_.base);
-  add_sign_up_routes(routes, services_.base);
-  add_entry_routes(routes, services_);
-  add_push_routes(routes, services_);
-  add_manifest_route(routes, services_);
+    add_password_reset_routes(routes, services_.base);
+  add_push_key_route(routes, services_);
   add_league_page_routes(routes, services_);
-  refuse_reads_during_load(routes, services_);
-  services_.writes.guard(routes);
-  for (auto& x : routes.all)
-    if (x.allowed == permission::reader && x.description)
-      x.description->parameters.push_back({"key", "query", link_key_description});
+  for (auto& route : routes.all)
+    guard(route);
+}
+
+bool league_hooks::adopt_route(front::custom_route& route) {
+  if ((route.operation.starts_with("mail-link.") && !services_.base.config.sends_mail)
+      || (route.operation.starts_with("sign-up.") && !offers_sign_up()))
+    return false;
+  // It was released without the check for a load.
+  if (route.operation != "money.export")
+    guard(route);
+  return true;
+}
+
+void league_hooks::guard(front::custom_route& route) {
+  refuse_reads_during_load(route, services_);
+  writes_.guard(route);
+  if (route.allowed == permission::reader && route.description)
+    route.description->parameters.push_back({"key", "query", link_key_description});
 }
 
 bool league_hooks::serve_unknown_path(const front::shared_exchange& x) {
@@ -191,22 +274,22 @@ std::string league_hooks::take_url_credential(front::http_request& request) cons
   return take_parameter(request.query, "key");
 }
 
-tl::expected<front::grant_source, front::problem> league_hooks::accept_url_credential(
+tl::expected<front::grant_source, http_problem> league_hooks::accept_url_credential(
   const front::exchange& x) {
   if (has_scope(services_.base.key, x.url_credential, link_scope::team))
-    return tl::unexpected{front::wrong(
+    return tl::unexpected{problem_of(
       UNAUTHENTICATED,
       "This link's key gives access only to one team's fixtures, at /v1/team-link.", "key")};
   if (!link_applies(services_.base.key, x))
-    return tl::unexpected{front::wrong(
+    return tl::unexpected{problem_of(
       UNAUTHENTICATED,
       "This link's key gives access only to calendars. To read tables, files and events, "
       R"(create a link with "reads": "league".)",
       "key")};
   return front::grant_source{[this, link = x.url_credential](front::grant_callback done) {
     check_link(
-      services_.base.client, services_.published, services_.base.key, link, link_scope::calendars,
-      [this, done = std::move(done)](const tl::expected<checked_link, front::problem>& found) {
+      services_, link, link_scope::calendars,
+      [this, done = std::move(done)](const tl::expected<checked_link, http_problem>& found) {
         if (!found)
           return done(tl::unexpected{found.error()});
         Grant grant;
@@ -228,17 +311,17 @@ void league_hooks::when_writable(const front::shared_exchange& x, std::function<
   if (x->where.found->info->number
         == number_of<ImportRecord> && static_cast<const ImportRecord&>(*x->message).undone())
     return x->refuse(
-      front::wrong(INVALID_ARGUMENT,
-                   "To undo an import, use POST /v1/imports?undo=ID&into=LEAGUE&season=SEASON."));
+      problem_of(INVALID_ARGUMENT,
+                 "To undo an import, use POST /v1/imports?undo=ID&into=LEAGUE&season=SEASON."));
   if (const auto why = check_entry_command(*x))
-    return x->refuse(front::problem_of(*why));
+    return x->refuse(problem_of(*why));
   then = [this, x, send = std::move(then)] { free_erased_places(services_, x, send); };
   if (is_referee_appointment(*x))
-    return admit_appointment(
-      services_, x, [this, x, then = std::move(then)] { services_.writes.admit_command(x, then); });
+    return admit_appointment(services_, x,
+                             [this, x, then = std::move(then)] { writes_.admit_command(x, then); });
   if (!may_need_confirmation(*x))
-    return services_.writes.admit_command(x, std::move(then));
-  services_.writes.admit_command(
+    return writes_.admit_command(x, std::move(then));
+  writes_.admit_command(
     x, [this, x, then = std::move(then)] { when_confirmed(services_.base, x, then); });
 }
 
@@ -284,7 +367,7 @@ void league_hooks::complete_answer(const front::shared_exchange& x, const answer
       conceal_answer(x, reply, then);
     };
     if (!services_.league_reads.post(forward, x->request.share))
-      x->refuse(hidden_in_part({UNAVAILABLE, front::server_busy()}));
+      x->refuse(hidden_in_part({UNAVAILABLE, server_busy()}));
     return;
   }
   if (may_make_duplicates(info))
@@ -377,26 +460,33 @@ std::shared_ptr<front::chat_writer> league_hooks::make_chat_writer(const std::st
 
 void league_hooks::show_metrics(caf::actor_system& system) const {
   services_.rules.show_metrics(system);
-  services_.writes.show_metrics(system);
+  writes_.show_metrics(system);
   nodes::show_total(system, "front-pages-without-content",
                     "Pages that were sent without their content, which the browser then reads.",
-                    services_.pages_without_content);
+                    services_.get<site_services>().pages_without_content);
   nodes::show_total(system, "front-push-league-refusals",
                     "Subscriptions to match alerts that were refused because the league was full.",
-                    services_.push_league_refusals);
+                    services_.get<push_refusals>().by_league);
   nodes::show_total(system, "front-push-network-refusals",
                     "Subscriptions to match alerts that were refused because their IP address had "
                     "too many devices.",
-                    services_.push_network_refusals);
+                    services_.get<push_refusals>().by_network);
   nodes::show_total(system, "front-people-reads-refused",
                     "Requests about people that were refused because too many were waiting.",
                     services_.base.queries.queue_of(people_pool.name).refused());
   nodes::show_total(system, "front-people-cache-misses",
                     "Requests about people whose league's directory was not in memory.",
-                    services_.people.misses());
+                    services_.get<people_cache>().misses());
   nodes::show_gauge(system, "front-listed-leagues", "Leagues in the cache for lists and search.",
                     services_.directory.size());
-  services_.histories.show_metrics(system);
+  const auto& history = services_.get<history_services>().history.cache();
+  const auto& minutes = services_.get<history_services>().minutes.cache();
+  nodes::show_gauge(system, "front-history-cache-bytes",
+                    "Estimated memory of the cached histories and minutes.",
+                    history.cached_bytes() + minutes.cached_bytes());
+  nodes::show_total(system, "front-history-records-read",
+                    "Records that were read to bring histories and minutes up to date.",
+                    history.records_read() + minutes.records_read());
 }
 
 void league_hooks::close() {

@@ -6,13 +6,24 @@
 #include "messages/league/privacy/privacy_options.pb.h"
 #include "messages/runtime/permissions.hpp"
 #include "messages/runtime/queries.hpp"
+#include "nodes/front/api/field_texts.hpp"
 #include "nodes/front/api/gateway_extension.hpp"
+#include "server/accounts/account_routes.hpp"
+#include "server/accounts/reading_links.hpp"
 #include "server/entries/entry_routes.hpp"
+#include "server/history/queries/history_queries.hpp"
+#include "server/imports/requests/import_routes.hpp"
+#include "server/mail/mail_routes.hpp"
+#include "server/money/money_queries.hpp"
+#include "server/people/requests/people_routes.hpp"
 #include "server/program/league_field_texts.hpp"
 #include "server/program/league_hooks.hpp"
 #include "server/push/push_routes.hpp"
-#include "server/shared/gateway/route_groups.hpp"
+#include "server/quotas/usage_queries.hpp"
+#include "server/seasons/season_routes.hpp"
 #include "server/shared/settings/league_settings.hpp"
+#include "server/sign_up/sign_up_routes.hpp"
+#include "server/site/site_routes.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -30,7 +41,7 @@ namespace {
 class league_gateway_extension final : public front::gateway_extension {
 public:
   std::shared_ptr<front::gateway_hooks> start(front::gateway& services) const override {
-    return std::make_shared<league_hooks>(services);
+    return start_league_hooks(services);
   }
 
   std::span<const front::page_file> page() const override { return front::league_page_files(); }
@@ -52,7 +63,8 @@ public:
   }
 
   std::string_view text_of_name(std::string_view name) const override {
-    return league_text_of_name(name);
+    const auto own = league_text_of_name(name);
+    return own.empty() ? front::runtime_text_of_name(name) : own;
   }
 
   void describe_field(const google::protobuf::FieldDescriptor& field,
@@ -114,6 +126,13 @@ void add_routes(application& app) {
   server::add_usage_queries(app);
   server::add_money_queries(app);
   server::add_crawler_routes(app);
+  server::add_join_routes(app);
+  server::add_import_routes(app);
+  server::add_link_routes(app);
+  server::add_mail_link_routes(app);
+  server::add_sign_up_routes(app);
+  server::add_entry_routes(app);
+  server::add_push_routes(app);
   app.extend<front::gateway_extension>(std::make_shared<server::league_gateway_extension>());
   server::add_edition_query(app);
 }

@@ -1,5 +1,4 @@
 // Decides what each subscriber is told, by the same rules as their pages.
-#include "nodes/front/http/common_phrases.hpp"
 #include "server/push/alert_text.hpp"
 #include "server/push/follower_rights.hpp"
 #include "server/push/push_routes.hpp"
@@ -7,6 +6,7 @@
 #include "server/shared/formats/page_address.hpp"
 #include "server/shared/gateway/league_query.hpp"
 #include "touchline/entity_access.hpp"
+#include "touchline/http_problem.hpp"
 #include "touchline/signing.hpp"
 
 #include <algorithm>
@@ -29,7 +29,7 @@ struct team_alerts {
 /// Writes one batch. Its functions block.
 class alert_composer {
 public:
-  alert_composer(league_services& services, actors::client& client, const PushCompose& asked,
+  alert_composer(league_services& services, entity_client& client, const PushCompose& asked,
                  const PushBatch& batch)
     : services_{services},
       pyramid_{asked.pyramid()},
@@ -40,13 +40,13 @@ public:
 
   tl::expected<PushAlerts, refusal> run() {
     if (league_.is_assumed)
-      return refuse(UNAVAILABLE, front::records_unavailable());
+      return refuse(UNAVAILABLE, records_unavailable());
     PushAlerts out;
     if (!league_.is_suspended)
       for (const auto& device : batch_.devices())
         add_device(device, out);
     if (has_failed_ || !news_.take_failure().empty())
-      return refuse(UNAVAILABLE, front::records_unavailable());
+      return refuse(UNAVAILABLE, records_unavailable());
     return out;
   }
 
@@ -142,7 +142,7 @@ private:
     return out;
   }
 
-  team_alerts refused(const front::problem& why) {
+  team_alerts refused(const http_problem& why) {
     // One damaged or blocked account must not hold up everybody else's alerts.
     has_failed_ = has_failed_ || why.code == UNAVAILABLE || why.code == OVERLOADED
                   || why.code == DEADLINE_EXCEEDED;
@@ -172,7 +172,7 @@ private:
 };
 
 query_result<PushCompose> compose_alerts(const PushCompose& asked, const league_query& query) {
-  const auto client = query.services.base.client_for({});
+  const auto client = query.services.client();
   PushBatchGet question;
   question.set_pyramid(asked.pyramid());
   question.set_mailing(asked.mailing());

@@ -13,16 +13,16 @@ namespace {
 
 /// Gives `start` a callback, and waits for its argument.
 template <class Value, class Start>
-tl::expected<Value, front::problem> wait_for_callback(const Start& start) {
-  const auto promise = std::make_shared<std::promise<tl::expected<Value, front::problem>>>();
+tl::expected<Value, http_problem> wait_for_callback(const Start& start) {
+  const auto promise = std::make_shared<std::promise<tl::expected<Value, http_problem>>>();
   auto result = promise->get_future();
   // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
-  start([promise](const tl::expected<Value, front::problem>& x) { promise->set_value(x); });
+  start([promise](const tl::expected<Value, http_problem>& x) { promise->set_value(x); });
   return result.get();
 }
 
-tl::expected<Grant, front::problem> with_joined_leagues(league_services& services,
-                                                        const Grant& stored) {
+tl::expected<Grant, http_problem> with_joined_leagues(league_services& services,
+                                                      const Grant& stored) {
   return wait_for_callback<Grant>(
     [&](const front::grant_callback& done) { extend_grant(services.rules, stored, done); });
 }
@@ -35,8 +35,8 @@ Grant anonymous_follower() {
   return out;
 }
 
-tl::expected<Grant, front::problem> rights_of_request(league_services& services,
-                                                      const front::exchange& x) {
+tl::expected<Grant, http_problem> rights_of_request(league_services& services,
+                                                    const front::exchange& x) {
   const auto token = front::gatekeeper::token_of(x.request).value_or("");
   if (token.empty())
     return anonymous_follower();
@@ -49,14 +49,14 @@ tl::expected<Grant, front::problem> rights_of_request(league_services& services,
   return with_joined_leagues(services, *stored);
 }
 
-tl::expected<Grant, front::problem> rights_of_follower(league_services& services,
-                                                       const PushFollow& follow) {
-  const tl::unexpected revoked{front::problem_of({UNAUTHENTICATED, {}})};
+tl::expected<Grant, http_problem> rights_of_follower(league_services& services,
+                                                     const PushFollow& follow) {
+  const tl::unexpected revoked{problem_of({UNAUTHENTICATED, {}})};
   AccountGet question;
   question.set_account(follow.account());
-  const auto account = services.base.client_for({})->ask(question);
+  const auto account = services.client()->ask(question);
   if (!account && account.error().code != NOT_FOUND && account.error().code != INVALID_ARGUMENT)
-    return tl::unexpected{front::problem_of(account.error())};
+    return tl::unexpected{problem_of(account.error())};
   if (!account || account->suspended())
     return revoked;
   const auto is_revoked
@@ -76,8 +76,8 @@ tl::expected<Grant, front::problem> rights_of_follower(league_services& services
   return rights;
 }
 
-tl::expected<shared_team, front::problem> wait_for_team_link(league_services& services,
-                                                             const std::string& key) {
+tl::expected<shared_team, http_problem> wait_for_team_link(league_services& services,
+                                                           const std::string& key) {
   return wait_for_callback<shared_team>(
     [&](const shared_team_callback& done) { check_team_link(services, key, done); });
 }

@@ -13,17 +13,17 @@ namespace touchline::server {
 Grant anonymous_follower();
 
 /// The rights of a request's token, or of a visitor if it has none.
-tl::expected<Grant, front::problem> rights_of_request(league_services& services,
-                                                      const front::exchange& x);
+tl::expected<Grant, http_problem> rights_of_request(league_services& services,
+                                                    const front::exchange& x);
 
 /// The current rights of the account that subscribed. UNAUTHENTICATED if it has been deleted,
 /// or if the session has been revoked, as by a new password. A session that expires keeps its
 /// alerts.
-tl::expected<Grant, front::problem> rights_of_follower(league_services& services,
-                                                       const PushFollow& follow);
+tl::expected<Grant, http_problem> rights_of_follower(league_services& services,
+                                                     const PushFollow& follow);
 
 /// See `check_team_link`.
-tl::expected<shared_team, front::problem> wait_for_team_link(league_services& services,
-                                                             const std::string& key);
+tl::expected<shared_team, http_problem> wait_for_team_link(league_services& services,
+                                                           const std::string& key);
 
 } // namespace touchline::server

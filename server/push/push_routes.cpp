@@ -4,19 +4,19 @@
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/front/accounts/credentials.hpp"
-#include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/http/json_response.hpp"
-#include "nodes/front/http/network_list.hpp"
 #include "nodes/security/web_push.hpp"
 #include "server/push/follower_rights.hpp"
 #include "server/push/push_target.hpp"
 #include "server/quotas/quota_demand.hpp"
+#include "server/quotas/write_gate.hpp"
 #include "server/shared/formats/email_language.hpp"
-#include "server/shared/gateway/league_query.hpp"
+#include "server/shared/gateway/league_route.hpp"
 #include "server/shared/gateway/moved_teams.hpp"
 #include "server/shared/settings/league_settings.hpp"
+#include "text/json_schema.hpp"
 #include "touchline/entity_access.hpp"
+#include "touchline/rate_limiter.hpp"
 #include "touchline/signing.hpp"
 
 #include <array>
@@ -31,35 +31,35 @@ constexpr std::string_view receipt_purpose = "touchline push receipt 1";
 constexpr std::string_view renewal_purpose = "touchline push renewal 1";
 
 constexpr std::array alert_fields{
-  front::credential_field{"endpoint", "string", true, "The URL of the browser's push subscription"},
-  front::credential_field{"p256dh", "string", true, "Its public key, as Base64 for URLs"},
-  front::credential_field{"auth", "string", true, "Its authentication secret, as Base64 for URLs"},
-  front::credential_field{"language", "string", false, "The language of the alerts, such as de"},
-  front::credential_field{"pyramid", "string", false, "The key of the team's league"},
-  front::credential_field{"team", "string", false, "The team's key"},
-  front::credential_field{"key", "string", false, "A team link's key, instead of pyramid and team"},
-  front::credential_field{
-    "renewal", "string", false,
+  body_field{"endpoint", true, "The URL of the browser's push subscription"},
+  body_field{"p256dh", true, "Its public key, as Base64 for URLs"},
+  body_field{"auth", true, "Its authentication secret, as Base64 for URLs"},
+  body_field{"language", false, "The language of the alerts, such as de"},
+  body_field{"pyramid", false, "The key of the team's league"},
+  body_field{"team", false, "The team's key"},
+  body_field{"key", false, "A team link's key, instead of pyramid and team"},
+  body_field{
+    "renewal", false,
     "From an earlier response, instead of pyramid, team, key and a token. It moves "
     "that subscription to this endpoint, and ends the old endpoint's alerts in the league"}};
 constexpr std::array receipt_fields{
-  front::credential_field{"receipt", "string", true, "The receipt for the subscription"},
-  front::credential_field{
-    "renewal", "string", false,
+  body_field{"receipt", true, "The receipt for the subscription"},
+  body_field{
+    "renewal", false,
     "A secret that moves the subscription to a new endpoint. Cancelling does not need it"}};
 
 /// Some browsers pad their keys.
-std::string unpadded_key(const nlohmann::json& body, const char* field) {
-  const auto text = body.value(field, "");
+std::string unpadded_key(const body_values& body, const char* field) {
+  const auto text = body.text(field);
   return text.substr(0, text.find('='));
 }
 
-tl::expected<push::target, front::problem> read_push_target(const nlohmann::json& body,
-                                                            const front::http_request& request,
-                                                            const push_settings& settings) {
-  const auto url = settings.allowed_url(body.value("endpoint", ""));
+tl::expected<push::target, http_problem> read_push_target(const body_values& body,
+                                                          const route_request& request,
+                                                          const push_settings& settings) {
+  const auto url = settings.allowed_url(body.text("endpoint"));
   if (!url)
-    return tl::unexpected{front::wrong(
+    return tl::unexpected{problem_of(
       INVALID_ARGUMENT,
       phrase("push.unknown-service", "This server does not send alerts to your browser's push "
                                      "service. Try Chrome, Edge, Firefox or Safari."),
@@ -70,18 +70,18 @@ tl::expected<push::target, front::problem> read_push_target(const nlohmann::json
   const bool has_key = nodes::is_push_public_key(from_base64(out.public_key).value_or(""));
   if (!has_key || from_base64(out.secret).value_or("").size() != nodes::push_secret_bytes)
     return tl::unexpected{
-      front::wrong(INVALID_ARGUMENT,
-                   phrase("push.invalid-keys",
-                          "The browser's keys are not valid. Turn alerts off and on again."),
-                   has_key ? "auth" : "p256dh")};
+      problem_of(INVALID_ARGUMENT,
+                 phrase("push.invalid-keys",
+                        "The browser's keys are not valid. Turn alerts off and on again."),
+                 has_key ? "auth" : "p256dh")};
   return out;
 }
 
 /// See `PushDevice.network_group`. It differs between leagues, so it cannot link their followers.
-uint32_t network_group_of(const nodes::identity_key& key, const std::string& pyramid,
-                          const std::string& peer) {
+uint32_t network_group_of(const signing_key& key, const std::string& pyramid,
+                          const std::string& network) {
   constexpr uint32_t byte_values = 256;
-  const auto hash = key.sign("touchline push network 1", pyramid + ' ' + front::own_network(peer));
+  const auto hash = key.sign("touchline push network 1", pyramid + ' ' + network);
   return static_cast<uint8_t>(hash[0]) * byte_values + static_cast<uint8_t>(hash[1]) + 1;
 }
 
@@ -90,117 +90,117 @@ class push_handler {
 public:
   explicit push_handler(league_services& services)
     : services_{services},
-      base_{services.base},
-      settings_{league_settings_in(base_.config.application).push},
-      public_key_{settings_.enabled ? nodes::vapid_public_key(base_.key) : std::string{}} {}
+      settings_{league_settings_in(services_.base.config.application).push},
+      public_key_{settings_.enabled ? nodes::vapid_public_key(services_.base.key) : std::string{}} {
+  }
 
   void serve_key(const front::shared_exchange& x) const {
     x->respond(front::json_response({{"key", public_key_}}));
   }
 
-  front::http_response subscribe(const front::exchange& x) {
+  route_response subscribe(const route_request& request, const league_query& query) {
     if (!settings_.enabled)
-      return front::response_of(front::wrong(
+      return problem_response(problem_of(
         CONFLICT, phrase("push.disabled", "This server does not send alerts. Add the team's "
                                           "fixtures to your calendar instead.")));
-    const auto body = front::read_credentials(alert_fields, x.request);
+    const auto body = read_body(request, alert_fields);
     if (!body)
-      return front::response_of(body.error());
-    const auto to = read_push_target(*body, x.request, settings_);
+      return problem_response(body.error());
+    const auto to = read_push_target(*body, request, settings_);
     if (!to)
-      return front::response_of(to.error());
-    if (const auto why = take(by_ip_address_, front::own_network(x.request.peer)))
-      return front::response_of(*why);
-    const auto renewal = body->value("renewal", "");
-    auto wanted = renewal.empty() ? admit_new(x, *body) : admit_renewal(renewal);
+      return problem_response(to.error());
+    if (const auto why = take(by_ip_address_, request.client_network))
+      return problem_response(*why);
+    const auto renewal = body->text("renewal");
+    auto wanted = renewal.empty() ? admit_new(request, query, *body) : admit_renewal(renewal);
     if (!wanted)
-      return front::response_of(wanted.error());
+      return problem_response(wanted.error());
     auto& device = *wanted->mutable_device();
     const auto old_device = device.device();
-    device.set_device(push::opaque_id(base_.key, to->endpoint + ' ' + to->secret));
-    if (renewal.empty() || body->contains("language"))
-      device.set_language(mail::language_tagged(body->value("language", "")).tag);
+    device.set_device(push::opaque_id(services_.base.key, to->endpoint + ' ' + to->secret));
+    if (renewal.empty() || body->all.contains("language"))
+      device.set_language(mail::language_tagged(body->text("language")).tag);
     if (const auto why = store(*wanted, *to, old_device))
-      return front::response_of(*why);
+      return problem_response(*why);
     const auto& follow = device.follows(0);
     const auto receipt
       = wanted->pyramid() + ' ' + follow.team() + ' ' + device.device() + ' ' + follow.follow();
     // The renewal is complete in itself, because an endpoint that has expired is no longer stored.
-    return front::json_response(
-      {{"receipt", base_.key.seal(receipt_purpose, receipt)},
-       {"renewal", base_.key.seal(renewal_purpose, wanted->SerializeAsString())}});
+    return json_reply(
+      {{"receipt", services_.base.key.seal(receipt_purpose, receipt)},
+       {"renewal", services_.base.key.seal(renewal_purpose, wanted->SerializeAsString())}});
   }
 
   /// Needs no rights, so that it works after they have been lost.
-  front::http_response unsubscribe(const front::exchange& x) const {
-    const auto body = front::read_credentials(receipt_fields, x.request);
+  route_response unsubscribe(const route_request& request, const league_query&) const {
+    const auto body = read_body(request, receipt_fields);
     if (!body)
-      return front::response_of(body.error());
-    const auto receipt = base_.key.unseal(receipt_purpose, body->value("receipt", ""));
+      return problem_response(body.error());
+    const auto receipt = services_.base.key.unseal(receipt_purpose, body->text("receipt"));
     if (!receipt)
-      return front::json_response({{"removed", false}});
+      return json_reply({{"removed", false}});
     team_place first;
     PushUnsubscribe message;
     std::istringstream{*receipt} >> first.pyramid >> first.team >> *message.mutable_device()
       >> *message.mutable_follow();
     const auto places = places_of(first);
     if (!places && places.error().code != NOT_FOUND)
-      return front::response_of(places.error());
+      return problem_response(places.error());
     const auto removed = remove(places.value_or(std::vector{first}), std::move(message));
-    return removed ? front::json_response({{"removed", *removed}})
-                   : front::response_of(removed.error());
+    return removed ? json_reply({{"removed", *removed}}) : problem_response(removed.error());
   }
 
 private:
   /// Without the IP address, which would stay in the records.
   template <class Message>
   result_of_call<Message> ask(const Message& message) const {
-    return base_.client_for({.account = {}, .from = "match alerts"})->ask(message);
+    return services_.client({.account = {}, .from = "match alerts"})->ask(message);
   }
 
-  std::optional<front::problem> take(front::rate_limiter& limiter,
-                                     const std::string& caller) const {
-    const auto wait_ms = limiter.take(caller, base_.time.steady_ms());
+  std::optional<http_problem> take(rate_limiter& limiter, const std::string& caller) const {
+    const auto wait_ms = limiter.take(caller, services_.base.time.steady_ms());
     if (wait_ms == 0)
       return std::nullopt;
     auto why
-      = front::wrong(OVERLOADED, phrase("push.too-many-requests",
-                                        "Too many people are turning on alerts at the moment. Try "
-                                        "again in a few minutes."));
+      = problem_of(OVERLOADED, phrase("push.too-many-requests",
+                                      "Too many people are turning on alerts at the moment. Try "
+                                      "again in a few minutes."));
     why.retry_after_ms = wait_ms;
     return why;
   }
 
   /// A subscription to one team, as yet without the device's ID and address.
-  tl::expected<PushSubscribe, front::problem> admit_new(const front::exchange& x,
-                                                        const nlohmann::json& body) const {
+  tl::expected<PushSubscribe, http_problem> admit_new(const route_request& request,
+                                                      const league_query& query,
+                                                      const body_values& body) const {
     PushSubscribe out;
     auto& follow = *out.mutable_device()->add_follows();
-    const auto link = body.value("key", "");
-    const auto place = link.empty() ? admit_reader(x, body, follow) : admit_link(link, follow);
+    const auto link = body.text("key");
+    const auto place = link.empty() ? admit_reader(query, body, follow) : admit_link(link, follow);
     if (!place)
       return tl::unexpected{place.error()};
-    follow.set_follow(push::opaque_id(base_.key, place->pyramid + ' ' + place->team + ' ' + link));
+    follow.set_follow(
+      push::opaque_id(services_.base.key, place->pyramid + ' ' + place->team + ' ' + link));
     follow.set_team(place->team);
     out.set_pyramid(place->pyramid);
     out.mutable_device()->set_network_group(
-      network_group_of(base_.key, place->pyramid, x.request.peer));
+      network_group_of(services_.base.key, place->pyramid, request.client_network));
     return out;
   }
 
   /// The earlier subscription, with the rights that its link or session has now.
-  tl::expected<PushSubscribe, front::problem> admit_renewal(const std::string& renewal) const {
+  tl::expected<PushSubscribe, http_problem> admit_renewal(const std::string& renewal) const {
     PushSubscribe out;
-    if (!out.ParseFromString(base_.key.unseal(renewal_purpose, renewal).value_or(""))
+    if (!out.ParseFromString(services_.base.key.unseal(renewal_purpose, renewal).value_or(""))
         || out.device().follows_size() != 1)
       return tl::unexpected{
-        front::wrong(INVALID_ARGUMENT,
-                     phrase("push.invalid-renewal",
-                            "These alerts cannot be renewed. Turn alerts off and on again."),
-                     "renewal")};
+        problem_of(INVALID_ARGUMENT,
+                   phrase("push.invalid-renewal",
+                          "These alerts cannot be renewed. Turn alerts off and on again."),
+                   "renewal")};
     auto& follow = *out.mutable_device()->mutable_follows(0);
     if (!follow.sealed_link().empty()) {
-      const auto link = base_.key.unseal(push::link_purpose, follow.sealed_link());
+      const auto link = services_.base.key.unseal(push::link_purpose, follow.sealed_link());
       return admit_link(link.value_or(""), follow).map([&out](const team_place&) { return out; });
     }
     auto who = anonymous_follower();
@@ -220,15 +220,15 @@ private:
     return out;
   }
 
-  tl::expected<team_place, front::problem> admit_reader(const front::exchange& x,
-                                                        const nlohmann::json& body,
-                                                        PushFollow& follow) const {
-    team_place place{std::string{pyramid_of(body.value("pyramid", ""))}, body.value("team", "")};
+  tl::expected<team_place, http_problem> admit_reader(const league_query& query,
+                                                      const body_values& body,
+                                                      PushFollow& follow) const {
+    team_place place{std::string{pyramid_of(body.text("pyramid"))}, body.text("team")};
     if (const auto why = check_key(field_names::league_key, place.pyramid))
-      return tl::unexpected{front::wrong(INVALID_ARGUMENT, *why, "pyramid")};
+      return tl::unexpected{problem_of(INVALID_ARGUMENT, *why, "pyramid")};
     if (const auto why = check_key(field_names::team_key, place.team))
-      return tl::unexpected{front::wrong(INVALID_ARGUMENT, *why, "team")};
-    const auto who = rights_of_request(services_, x);
+      return tl::unexpected{problem_of(INVALID_ARGUMENT, *why, "team")};
+    const auto who = rights_of_request(services_, query.exchange());
     if (!who)
       return tl::unexpected{who.error()};
     if (!services_.is_shown(*who, "team/" + place.pyramid + '/' + place.team))
@@ -238,9 +238,9 @@ private:
     return place;
   }
 
-  tl::expected<team_place, front::problem> admit_link(const std::string& key,
-                                                      PushFollow& follow) const {
-    follow.set_sealed_link(base_.key.seal(push::link_purpose, key));
+  tl::expected<team_place, http_problem> admit_link(const std::string& key,
+                                                    PushFollow& follow) const {
+    follow.set_sealed_link(services_.base.key.seal(push::link_purpose, key));
     return wait_for_team_link(services_, key).and_then([this](const shared_team& x) {
       return read_shared_fixtures(services_, x.maker, x.place).map([&x](const shared_fixtures&) {
         return x.place;
@@ -249,12 +249,12 @@ private:
   }
 
   /// A team's league and key, followed by those that it has moved to.
-  tl::expected<std::vector<team_place>, front::problem> places_of(const team_place& first) const {
+  tl::expected<std::vector<team_place>, http_problem> places_of(const team_place& first) const {
     std::vector<team_place> out;
     for (std::optional next{team_request(first.pyramid, first.team)}; next;) {
       const auto team = ask(*next);
       if (!team)
-        return tl::unexpected{front::problem_of(team.error())};
+        return tl::unexpected{problem_of(team.error())};
       out.push_back({std::string{pyramid_of(next->league())}, next->team()});
       next = moved_team(*team, static_cast<int>(out.size()) - 1);
     }
@@ -262,8 +262,8 @@ private:
   }
 
   /// `old_device` is the ID of the device that it replaces, if any.
-  std::optional<front::problem> store(PushSubscribe message, const push::target& to,
-                                      const std::string& old_device) {
+  std::optional<http_problem> store(PushSubscribe message, const push::target& to,
+                                    const std::string& old_device) {
     auto& device = *message.mutable_device();
     const auto places = places_of({message.pyramid(), device.follows(0).team()});
     if (!places)
@@ -272,10 +272,10 @@ private:
     if (auto why = take(by_league_, place.pyramid))
       return why;
     // Visitors must not learn about the league's quotas or suspension.
-    if (services_.writes.check_room({}, place.pyramid, {}))
-      return front::wrong(CONFLICT,
-                          phrase("push.not-accepting", "This league cannot turn on alerts at the "
-                                                       "moment. Try again tomorrow."));
+    if (services_.get<write_gate>().check_room({}, place.pyramid, {}))
+      return problem_of(CONFLICT,
+                        phrase("push.not-accepting", "This league cannot turn on alerts at the "
+                                                     "moment. Try again tomorrow."));
     // This comes first, so that the new device has room in a league that is full.
     if (!old_device.empty() && old_device != device.device()) {
       PushUnsubscribe ended;
@@ -284,70 +284,77 @@ private:
         return done.error();
     }
     message.set_pyramid(place.pyramid);
-    device.set_sealed_target(push::seal_target(base_.key, to));
+    device.set_sealed_target(push::seal_target(services_.base.key, to));
     device.mutable_follows(0)->set_team(place.team);
     const auto done = ask(message);
     if (done)
       return std::nullopt;
-    auto why = front::problem_of(done.error());
+    auto why = problem_of(done.error());
     if (why.detail.code() == "push.league-full")
-      ++services_.push_league_refusals;
+      ++services_.get<push_refusals>().by_league;
     if (why.detail.code() == "push.network-full")
-      ++services_.push_network_refusals;
+      ++services_.get<push_refusals>().by_network;
     return why;
   }
 
   /// Whether any of the leagues had the subscription.
-  tl::expected<bool, front::problem> remove(const std::vector<team_place>& places,
-                                            PushUnsubscribe message) const {
+  tl::expected<bool, http_problem> remove(const std::vector<team_place>& places,
+                                          PushUnsubscribe message) const {
     bool is_removed = false;
     for (const auto& place : places) {
       message.set_pyramid(place.pyramid);
       const auto done = ask(message);
       if (!done && done.error().code != NOT_FOUND)
-        return tl::unexpected{front::problem_of(done.error())};
+        return tl::unexpected{problem_of(done.error())};
       is_removed = is_removed || done.has_value();
     }
     return is_removed;
   }
 
   league_services& services_;
-  front::gateway& base_;
   const push_settings& settings_;
   const std::string public_key_;
-  front::rate_limiter by_ip_address_{max_push_requests_per_ip_address, std::chrono::hours{1}};
-  front::rate_limiter by_league_{max_push_requests_per_league, std::chrono::hours{1}};
+  rate_limiter by_ip_address_{max_push_requests_per_ip_address, std::chrono::hours{1}};
+  rate_limiter by_league_{max_push_requests_per_league, std::chrono::hours{1}};
 };
 
 } // namespace
 
-void add_push_routes(front::route_list& routes, league_services& services) {
-  using front::json_schema::object_of;
-  const auto handler = std::make_shared<push_handler>(services);
-  auto& pool = services.base.queries.queue_of(query_pool{}.name);
-  const front::named_schema key{
-    "AlertKey",
-    object_of(
-      {{"key", front::json_schema::text("Base64 for URLs. Empty if alerts are turned off.")}})};
-  const front::named_schema receipt{"AlertReceipt", front::credentials_schema(receipt_fields)};
-  const auto removed = front::json_schema::flag("False if the alerts were already off.");
-  routes.add({"GET", "/v1/alerts/key", "alerts.key", permission::anyone,
-              std::bind_front(&push_handler::serve_key, handler),
-              front::route_description{
-                .summary = "Get the server's public key for Web Push (VAPID)", .response = key}});
+void start_push(league_services& services) {
+  services.add<push_refusals>();
+  services.add<push_handler>(services);
+}
+
+void add_push_key_route(front::route_list& routes, league_services& services) {
+  const auto key = json_schema::text("Base64 for URLs. Empty if alerts are turned off.");
   routes.add(
-    {"POST", "/v1/alerts/subscription", "alerts.subscribe", permission::anyone,
-     front::on_queue(pool, std::bind_front(&push_handler::subscribe, handler)),
-     front::route_description{.summary = "Turn on or renew a browser's alerts for a team. A "
-                                         "private league needs a token or a team link",
-                              .request = {"AlertRequest", front::credentials_schema(alert_fields)},
-                              .response = receipt}});
-  routes.add({"POST", "/v1/alerts/cancellation", "alerts.cancel", permission::anyone,
-              front::on_queue(pool, std::bind_front(&push_handler::unsubscribe, handler)),
-              front::route_description{
-                .summary = "Turn off a browser's alerts for a team",
-                .request = receipt,
-                .response = {"AlertCancellation", object_of({{"removed", removed}})}}});
+    {"GET", "/v1/alerts/key", "alerts.key", permission::anyone,
+     std::bind_front(&push_handler::serve_key, &services.get<push_handler>()),
+     front::route_description{.summary = "Get the server's public key for Web Push (VAPID)",
+                              .response = {"AlertKey", json_schema::object_of({{"key", key}})}}});
+}
+
+void add_push_routes(application& app) {
+  const route_schema receipt{"AlertReceipt", schema_of_body(receipt_fields)};
+  add_league_route(
+    app, "POST /v1/alerts/subscription", service_member<push_handler>(&push_handler::subscribe),
+    {.name = "alerts.subscribe",
+     .allow = permission::anyone,
+     .content_type = json_media_type,
+     .description = "Turn on or renew a browser's alerts for a team. A private league needs a "
+                    "token or a team link",
+     .queue = default_pool_queue,
+     .api = {.request = {"AlertRequest", schema_of_body(alert_fields)}, .response = receipt}});
+  const auto cancellation = json_schema::object_of(
+    {{"removed", json_schema::flag("False if the alerts were already off.")}});
+  add_league_route(
+    app, "POST /v1/alerts/cancellation", service_member<push_handler>(&push_handler::unsubscribe),
+    {.name = "alerts.cancel",
+     .allow = permission::anyone,
+     .content_type = json_media_type,
+     .description = "Turn off a browser's alerts for a team",
+     .queue = default_pool_queue,
+     .api = {.request = receipt, .response = {"AlertCancellation", cancellation.dump()}}});
 }
 
 } // namespace touchline::server

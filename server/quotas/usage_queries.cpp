@@ -1,11 +1,12 @@
 // Leagues' usage, and the gateway's part in an operator's changes to quotas and suspensions.
+#include "server/quotas/usage_queries.hpp"
+
 #include "actors/league/league_hosting/league_hosting.hpp"
 #include "messages/league/administration/usage.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "server/quotas/usage_view.hpp"
 #include "server/shared/gateway/league_query.hpp"
-#include "server/shared/gateway/route_groups.hpp"
 #include "touchline/signing.hpp"
 
 #include <algorithm>

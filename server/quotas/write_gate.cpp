@@ -1,6 +1,7 @@
 #include "server/quotas/write_gate.hpp"
 
 #include "actors/league/league_hosting/league_hosting.hpp"
+#include "actors/runtime/recent_table.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/account_name.hpp"
@@ -8,11 +9,11 @@
 #include "messages/runtime/record.pb.h"
 #include "nodes/front/api/message_body.hpp"
 #include "nodes/front/dispatch/gateway.hpp"
-#include "nodes/front/http/common_phrases.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
 #include "server/quotas/quota_demand.hpp"
 #include "server/shared/gateway/league_problems.hpp"
 #include "text/percent_encoding.hpp"
+#include "touchline/http_problem.hpp"
 
 #include <algorithm>
 #include <array>
@@ -61,13 +62,25 @@ std::string league_changed_by(const front::exchange& x) {
   return std::string{pyramid_of(key)};
 }
 
+struct storage_estimate {
+  uint64_t bytes = 0;
+  int64_t measured_ms = 0;
+};
+
 } // namespace
+
+struct write_gate::storage_estimates : actors::recent_table<storage_estimate> {
+  storage_estimates() : recent_table{max_storage_estimates} {}
+};
 
 write_gate::write_gate(front::gateway& runtime, hosting_records& records)
   : runtime_{runtime},
     records_{records},
-    checks_{runtime.pools.tenants.add_queue("quota-checks", max_waiting_quota_checks,
-                                            max_quota_threads)} {}
+    checks_{
+      runtime.pools.tenants.add_queue("quota-checks", max_waiting_quota_checks, max_quota_threads)},
+    estimates_{std::make_unique<storage_estimates>()} {}
+
+write_gate::~write_gate() = default;
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 void write_gate::admit_command(const front::shared_exchange& x, std::function<void()> then) {
@@ -77,18 +90,16 @@ void write_gate::admit_command(const front::shared_exchange& x, std::function<vo
   admit(x, address ? policy().tenant_of(*address) : std::string{}, std::move(then));
 }
 
-void write_gate::guard(front::route_list& routes) {
-  for (auto& route : routes.all) {
-    if (route.method == "GET" || route.allowed != permission::signed_in)
-      continue;
-    route.handle = [this, handle = route.handle](const front::shared_exchange& x) {
-      const auto pyramid = league_changed_by(*x);
-      // The route refuses them, and they must not learn the reason for a suspension.
-      if (!is_insider(*x->holder, pyramid))
-        return handle(x);
-      admit(x, pyramid, [x, handle] { handle(x); });
-    };
-  }
+void write_gate::guard(front::custom_route& route) {
+  if (route.method == "GET" || route.allowed != permission::signed_in)
+    return;
+  route.handle = [this, handle = route.handle](const front::shared_exchange& x) {
+    const auto pyramid = league_changed_by(*x);
+    // The route refuses them, and they must not learn the reason for a suspension.
+    if (!is_insider(*x->holder, pyramid))
+      return handle(x);
+    admit(x, pyramid, [x, handle] { handle(x); });
+  };
 }
 
 void write_gate::admit(const front::shared_exchange& x, const std::string& pyramid,
@@ -101,7 +112,7 @@ void write_gate::admit(const front::shared_exchange& x, const std::string& pyram
     if ((*terms)->has_suspension()) {
       ++suspended_;
       return x->refuse(
-        front::wrong(FORBIDDEN, no_changes_while_suspended((*terms)->suspension().reason())));
+        problem_of(FORBIDDEN, no_changes_while_suspended((*terms)->suspension().reason())));
     }
     change wanted{x, actors::effective_quotas(**terms, records_.configured()), then};
     if (!needs_storage(*x) || surely_fits(pyramid, wanted))
@@ -118,7 +129,7 @@ bool write_gate::surely_fits(const std::string& pyramid, const change& wanted) {
   if (wanted.quotas.storage_mb() == 0)
     return true;
   const std::lock_guard lock{mutex_};
-  auto* known = estimates_.find(pyramid);
+  auto* known = estimates_->find(pyramid);
   if (!known || runtime_.time.steady_ms() - known->measured_ms > storage_estimate_ms)
     return false;
   known->bytes += assumed_change_bytes + wanted.x->request.body.size();
@@ -131,7 +142,7 @@ void write_gate::enqueue(const std::string& pyramid, change wanted) {
   if (entry->second.size() >= max_waiting_quota_checks) {
     lock.unlock();
     ++overloaded_;
-    return wanted.x->refuse(front::wrong(OVERLOADED, front::server_busy()));
+    return wanted.x->refuse(problem_of(OVERLOADED, server_busy()));
   }
   entry->second.push_back(std::move(wanted));
   lock.unlock();
@@ -153,7 +164,7 @@ void write_gate::check_next(const std::string& pyramid) {
     if (checks_.post([this, pyramid, wanted] { check(pyramid, wanted); }))
       return;
     ++overloaded_;
-    wanted.x->refuse(front::wrong(OVERLOADED, front::server_busy()));
+    wanted.x->refuse(problem_of(OVERLOADED, server_busy()));
   }
 }
 
@@ -177,12 +188,12 @@ void write_gate::check(const std::string& pyramid, const change& wanted) {
     return wanted.then();
   const auto repeated = is_repeated(x);
   if (!repeated)
-    return x.refuse(front::problem_of(repeated.error()));
+    return x.refuse(problem_of(repeated.error()));
   if (*repeated)
     return wanted.then();
   if (why->code == FORBIDDEN)
     ++over_quota_;
-  x.refuse(front::problem_of(*why));
+  x.refuse(problem_of(*why));
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
@@ -211,11 +222,11 @@ std::optional<refusal> write_gate::check_storage(const std::string& pyramid,
     return std::nullopt;
   // Results can still be entered while some partition has no leader.
   const auto used = runtime_.access.partition_without_leader()
-                      ? refuse(UNAVAILABLE, front::records_unavailable())
+                      ? refuse(UNAVAILABLE, records_unavailable())
                       : read_storage_usage(*runtime_.views.reader(), pyramid);
   const auto bytes = used ? used->bytes() : 0;
   const std::lock_guard lock{mutex_};
-  estimates_.put(pyramid, {bytes, runtime_.time.steady_ms()});
+  estimates_->put(pyramid, {bytes, runtime_.time.steady_ms()});
   if (bytes < quotas.storage_mb() * quota_megabyte)
     return std::nullopt;
   return refusal{FORBIDDEN, phrase("quota.storage",
@@ -259,7 +270,7 @@ std::optional<refusal> write_gate::check_room(const Grant& who, const std::strin
     ++over_quota_;
   // An import can store far more than a command, so the next change measures again.
   const std::lock_guard lock{mutex_};
-  estimates_.put(pyramid, {quotas.storage_mb() * quota_megabyte});
+  estimates_->put(pyramid, {quotas.storage_mb() * quota_megabyte});
   return why;
 }
 

@@ -2,13 +2,16 @@
 // See docs/operator/quotas.md.
 #pragma once
 
-#include "actors/runtime/recent_table.hpp"
-#include "nodes/front/dispatch/exchange.hpp"
 #include "server/shared/gateway/hosting_records.hpp"
 
 #include <deque>
 #include <map>
+#include <memory>
 #include <mutex>
+
+namespace caf {
+class actor_system;
+} // namespace caf
 
 namespace touchline::server {
 
@@ -28,12 +31,13 @@ class write_gate {
 public:
   /// The arguments must outlive it, and the gateway must close before it is destroyed.
   write_gate(front::gateway& runtime, hosting_records& records);
+  ~write_gate();
 
   /// For a command that the caller has the permission for: calls `then`, or refuses the exchange.
   void admit_command(const front::shared_exchange& x, std::function<void()> then);
 
-  /// Puts the same checks before the hand-written routes that change something.
-  void guard(front::route_list& routes);
+  /// Puts the same checks before a hand-written route, if it changes something.
+  void guard(front::custom_route& route);
 
   /// For routes that find out for themselves which leagues they change. These block.
   std::optional<refusal> check_not_suspended(const Grant& who, const std::string& pyramid);
@@ -49,10 +53,7 @@ private:
     std::function<void()> then;
   };
 
-  struct storage_estimate {
-    uint64_t bytes = 0;
-    int64_t measured_ms = 0;
-  };
+  struct storage_estimates;
 
   void admit(const front::shared_exchange& x, const std::string& pyramid,
              std::function<void()> then);
@@ -73,7 +74,7 @@ private:
   std::mutex mutex_;
   /// A league has an entry while one of its changes is being checked or carried out.
   std::map<std::string, std::deque<change>> waiting_;
-  actors::recent_table<storage_estimate> estimates_{max_storage_estimates};
+  const std::unique_ptr<storage_estimates> estimates_;
 };
 
 } // namespace touchline::server

@@ -1,5 +1,4 @@
 // Routes that join a separate league to another as its divisions, and separate it again.
-#include "server/shared/gateway/route_groups.hpp"
 
 #include "actors/league/ground_manager/ground_manager.hpp"
 #include "actors/league/league_values.hpp"
@@ -10,14 +9,16 @@
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/matches/grounds.hpp"
 #include "messages/league/pyramid.hpp"
+#include "messages/runtime/direct_json.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/front/api/message_body.hpp"
 #include "server/accounts/confirmations.hpp"
+#include "server/quotas/write_gate.hpp"
 #include "server/seasons/league_season.hpp"
 #include "server/seasons/old_registrations.hpp"
+#include "server/seasons/season_routes.hpp"
+#include "server/shared/gateway/league_route.hpp"
 #include "server/shared/reads/optional_reads.hpp"
 #include "touchline/entity.hpp"
-#include "touchline/signing.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -121,10 +122,10 @@ GroundUpdate merged_ground(const Ground& ours, const Ground& theirs) {
 /// Joins and separates leagues for one caller. Blocks.
 class league_joiner {
 public:
-  league_joiner(front::gateway& services, const front::exchange& x)
-    : services_{services},
-      caller_{*x.holder},
-      client_{services.client_for(x.sender())} {}
+  explicit league_joiner(const league_query& query)
+    : query_{query},
+      caller_{query.who},
+      client_{query.services.client(query.current.caller())} {}
 
   league_outcome join(const std::string& pyramid, const JoinRequest& request) {
     if (auto wrong = check_key(other_league_key, request.joining()))
@@ -146,7 +147,7 @@ public:
       return tl::unexpected{*why};
     name_joined_league(request, seasons, update);
     // The league agrees first: a division that is only listed gives nobody any rights.
-    auto joined = send(update);
+    auto joined = client_->ask(update);
     if (!joined)
       return joined;
     const auto marked = set_joined_to(key, host->pyramid());
@@ -157,7 +158,7 @@ public:
       auto restore = update_of(*host);
       restore.set_revision(joined->revision());
       // The first refusal is the one to report. If this fails too, the league can be separated.
-      static_cast<void>(send(restore));
+      static_cast<void>(client_->ask(restore));
       return tl::unexpected{*why};
     }
     return joined;
@@ -183,7 +184,7 @@ public:
     for (auto& division : divisions)
       if (is_leaving(division.promotion().league()))
         division.clear_promotion();
-    optional_reads reads{services_.access};
+    optional_reads reads{query_.access};
     const bool is_listed = divisions.size() < host->divisions_size();
     const bool is_marked
       = reads.of_league<League, PyramidDescribe>(key).joined_to() == host->pyramid();
@@ -192,7 +193,7 @@ public:
     if (key == host->pyramid() || (!is_listed && !is_marked))
       return refuse(NOT_FOUND, phrase("route.not-joined", "That league has not joined {league}.",
                                       {{"league", display_name_of(*host)}}));
-    auto separated = is_listed ? send(update) : host;
+    auto separated = is_listed ? client_->ask(update) : host;
     if (auto unmarked = separated && is_marked ? set_joined_to(key, {}) : separated; !unmarked)
       return unmarked;
     return separated;
@@ -201,15 +202,12 @@ public:
 private:
   /// Whether the caller, or the holder of a second token, administers a league.
   bool administers(const std::string& pyramid, const std::string& token) {
-    if (sees_all(caller_, pyramid))
-      return true;
-    nodes::authentication tokens{*client_, services_.key, services_.time};
-    const auto other = tokens.authenticate(token);
-    return other && sees_all(*other, pyramid);
+    return sees_all(caller_, pyramid)
+           || is_administrator_token(query_.services.base, query_.exchange(), token, pyramid);
   }
 
   league_outcome read_existing(const std::string& pyramid) {
-    auto league = read_league(services_.access, pyramid);
+    auto league = read_league(query_.access, pyramid);
     if (league && league->divisions().empty())
       return refuse(NOT_FOUND, phrase("route.unknown-league", "There is no league \"{key}\".",
                                       {{"key", excerpt(pyramid)}}));
@@ -227,7 +225,7 @@ private:
 
   /// The seasons that a league's divisions are playing, or played last.
   std::set<std::string> current_seasons(const League& league) {
-    optional_reads reads{services_.access};
+    optional_reads reads{query_.access};
     std::set<std::string> out;
     for (const auto& division : league.divisions()) {
       TeamList question;
@@ -304,21 +302,20 @@ private:
 
   /// Does nothing until an upgrade from a release without team.retire is finished.
   std::optional<refusal> end_old_registrations(const League& joined) {
-    optional_reads reads{services_.access};
+    optional_reads reads{query_.access};
     const auto commands = find_old_registrations(reads, joined);
     if (reads.failure())
       return reads.failure();
     for (const auto& command : commands)
-      if (const auto reply = client_->ask(random_hex(id_bytes), command);
-          !reply.ok() && reply.code != UNSUPPORTED)
-        return refusal{reply.code, reply.text};
+      if (const auto reply = client_->ask(command); !reply && reply.error().code != UNSUPPORTED)
+        return reply.error();
     return std::nullopt;
   }
 
   /// Merges by name. A second call changes nothing, even if the copies have been renamed.
   std::optional<refusal> copy_grounds_and_clubs(const std::string& joining,
                                                 const std::string& host) {
-    optional_reads reads{services_.access};
+    optional_reads reads{query_.access};
     const auto their_grounds = reads.of_league<Grounds, GroundList>(joining);
     const auto our_grounds = reads.of_league<Grounds, GroundList>(host);
     const auto their_clubs = reads.of_league<Clubs, ClubList>(joining);
@@ -378,88 +375,81 @@ private:
   template <class Command>
   std::optional<refusal> send_to(const std::string& pyramid, Command command) {
     command.set_pyramid(pyramid);
-    const auto reply = client_->ask(random_hex(id_bytes), command);
-    return reply.ok() ? std::nullopt : std::optional{refusal{reply.code, reply.text}};
+    const auto reply = client_->ask(std::move(command));
+    return reply ? std::nullopt : std::optional{reply.error()};
   }
 
   league_outcome set_joined_to(const std::string& key, const std::string& host) {
     PyramidJoin command;
     command.set_pyramid(key);
     command.set_joined_to(host);
-    return send(command);
+    return client_->ask(command);
   }
 
-  template <class Command>
-  league_outcome send(const Command& command) {
-    const auto reply = client_->ask(random_hex(id_bytes), command);
-    if (!reply.ok())
-      return refuse(reply.code, reply.text);
-    League league;
-    if (!league.ParseFromString(reply.body))
-      return refuse(DAMAGED, "The server could not decode the league's reply.");
-    return league;
-  }
-
-  static constexpr size_t id_bytes = 16;
-
-  front::gateway& services_;
+  const league_query& query_;
   const Grant& caller_;
-  std::unique_ptr<actors::client> client_;
+  std::unique_ptr<entity_client> client_;
 };
 
-league_outcome run_join_request(front::gateway& services, const front::exchange& x,
-                                const JoinRequest& request) {
-  const auto pyramid = x.path.field("pyramid");
-  league_joiner joiner{services, x};
-  if (x.request.method == "POST") {
-    if (auto why = check_join_confirmed(services, x, request.token()))
+league_outcome run_join_request(const route_request& request, const league_query& query,
+                                const JoinRequest& asked) {
+  const auto pyramid = request.parameter("pyramid");
+  league_joiner joiner{query};
+  if (request.method == "POST") {
+    if (auto why = check_join_confirmed(query.services.base, query.exchange(), asked.token()))
       return tl::unexpected{std::move(*why)};
-    return joiner.join(pyramid, request);
+    return joiner.join(pyramid, asked);
   }
-  const auto key = x.path.field("joined");
+  const auto key = request.parameter("joined");
   if (auto why = check_key(other_league_key, key))
     return refuse(INVALID_ARGUMENT, *why);
   return joiner.separate(pyramid, std::string{pyramid_of(key)});
 }
 
-front::http_response serve_joined_leagues(league_services& services, const front::exchange& x) {
-  if (!sees_all(*x.holder, x.path.field("pyramid")))
-    return front::response_of(administrators_only());
-  JoinRequest request;
-  if (x.request.method == "POST")
-    if (auto read = front::read_fields(front::path_match{}, x.request, true, request); !read)
-      return front::response_of(read.error());
-  if (const auto why
-      = services.writes.check_not_suspended(*x.holder, std::string{pyramid_of(request.joining())}))
-    return front::response_of(front::problem_of(*why));
-  const auto league = run_join_request(services.base, x, request);
-  services.rules.forget();
-  return league ? front::read_response({front::answer_json(*league), "application/json"}, x.request,
-                                       false)
-                : front::response_of(front::problem_of(league.error()));
+route_response serve_joined_leagues(const route_request& request, const league_query& query) {
+  if (!sees_all(query.who, request.parameter("pyramid")))
+    return problem_response(administrators_only());
+  JoinRequest asked;
+  if (request.method == "POST")
+    if (auto read = read_body(request, asked); !read)
+      return problem_response(read.error());
+  if (const auto why = query.services.get<write_gate>().check_not_suspended(
+        query.who, std::string{pyramid_of(asked.joining())}))
+    return problem_response(problem_of(*why));
+  const auto league = run_join_request(request, query, asked);
+  query.services.rules.forget();
+  if (!league)
+    return problem_response(problem_of(league.error()));
+  auto out = tagged_response(request, plain_json(*league), json_media_type);
+  out.headers["Cache-Control"] = "private, no-cache";
+  out.headers["Vary"] = "Accept, Accept-Encoding, Authorization";
+  return out;
 }
 
 } // namespace
 
-void add_join_routes(front::route_list& routes, league_services& services) {
-  constexpr front::route_parameter pyramid_in_path{"pyramid", "path", "The league's key"};
-  const auto serve = front::on_queue(services.league_reads,
-                                     std::bind_front(serve_joined_leagues, std::ref(services)));
-  routes.add(
-    {"POST", "/v1/pyramids/{pyramid}/joined-leagues", "league.join", permission::signed_in, serve,
-     front::route_description{.summary = "Add another league's divisions to this league",
-                              .parameters = {pyramid_in_path},
-                              .request = {"JoinRequest"},
-                              .response = {"League"},
-                              .messages = {JoinRequest::descriptor(), League::descriptor()}}});
-  routes.add(
-    {"DELETE", "/v1/pyramids/{pyramid}/joined-leagues/{joined}", "league.separate",
-     permission::signed_in, serve,
-     front::route_description{
-       .summary = "Separate a joined league again. This is possible only until the next rollover",
-       .parameters = {pyramid_in_path, {"joined", "path", "The joined league's key"}},
-       .response = {"League"},
-       .messages = {League::descriptor()}}});
+void add_join_routes(application& app) {
+  constexpr route_parameter pyramid{"pyramid", "path", "The league's key"};
+  add_league_route(app, "POST /v1/pyramids/{pyramid}/joined-leagues", serve_joined_leagues,
+                   {.name = "league.join",
+                    .allow = permission::signed_in,
+                    .content_type = json_media_type,
+                    .description = "Add another league's divisions to this league",
+                    .queue = league_reads_queue,
+                    .api = {.parameters = {pyramid},
+                            .request = {"JoinRequest"},
+                            .response = {"League"},
+                            .messages = {JoinRequest::descriptor(), League::descriptor()}}});
+  add_league_route(
+    app, "DELETE /v1/pyramids/{pyramid}/joined-leagues/{joined}", serve_joined_leagues,
+    {.name = "league.separate",
+     .allow = permission::signed_in,
+     .content_type = json_media_type,
+     .description = "Separate a joined league again. This is possible only until the next rollover",
+     .queue = league_reads_queue,
+     .api = {.parameters = {pyramid, {"joined", "path", "The joined league's key"}},
+             .response = {"League"},
+             .messages = {League::descriptor()}}});
 }
 
 } // namespace touchline::server

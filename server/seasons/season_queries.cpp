@@ -11,8 +11,8 @@
 #include "server/seasons/league_season.hpp"
 #include "server/seasons/rollover_choices.hpp"
 #include "server/seasons/rollover_preview.hpp"
+#include "server/seasons/season_routes.hpp"
 #include "server/shared/gateway/league_query.hpp"
-#include "server/shared/gateway/route_groups.hpp"
 
 namespace touchline::server {
 

@@ -1,10 +1,10 @@
 // robots.txt and sitemap.xml.
-#include "server/shared/gateway/route_groups.hpp"
 
 #include "messages/league/pyramid.hpp"
 #include "server/shared/formats/page_address.hpp"
 #include "server/shared/gateway/league_query.hpp"
 #include "server/site/pages/sitemap.hpp"
+#include "server/site/site_routes.hpp"
 #include "text/percent_encoding.hpp"
 
 namespace touchline::server {
@@ -34,7 +34,8 @@ std::vector<std::string> listed_pages(const listed_league& league) {
 
 /// Each league has a sitemap of its own, so that none reaches the limit of 50,000 addresses.
 route_result serve_sitemap(const route_request& request, query_context& current) {
-  directory_reader leagues{services_of(current).directory, front::consistency::leader, {}};
+  directory_reader leagues{
+    league_query{current}.services.directory, front::consistency::leader, {}};
   std::string text;
   if (const auto asked = request.parameter("league"); asked.empty()) {
     std::vector<std::string> paths;

@@ -7,11 +7,11 @@
 #include "messages/league/site/edition.hpp"
 #include "messages/league/site/notices.hpp"
 #include "nodes/erasure/stored_erasures.hpp"
-#include "nodes/front/http/common_phrases.hpp"
 #include "nodes/records/whole_stream.hpp"
 #include "server/shared/gateway/league_query.hpp"
-#include "server/shared/gateway/route_groups.hpp"
 #include "server/shared/structure/rules_view.hpp"
+#include "server/site/site_routes.hpp"
+#include "touchline/http_problem.hpp"
 
 #include <sodium.h>
 
@@ -41,8 +41,8 @@ bool may_withdraw(std::string_view kind, const Record& record) {
 /// Identifies an entity's last withdrawal, in a way that survives an erasure, a restore and a
 /// download. For a team manager it is the first record, which acts as a salt, so that a visitor
 /// cannot confirm a guess at the rules.
-tl::expected<std::string, front::problem> read_edition_mark(front::lookup_source& from,
-                                                            const std::string& address) {
+tl::expected<std::string, http_problem> read_edition_mark(front::lookup_source& from,
+                                                          const std::string& address) {
   const bool is_salt = kind_of(address) == "team-manager";
   std::string out;
   const auto visit = [&](auto, std::string_view bytes) {
@@ -55,7 +55,7 @@ tl::expected<std::string, front::problem> read_edition_mark(front::lookup_source
     if (const auto read = nodes::read_whole_stream(from.store(), address, 1, visit);
         read || read.error().code == storage::error_code::damaged)
       return out;
-  return tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())};
+  return tl::unexpected{problem_of(UNAVAILABLE, records_unavailable())};
 }
 
 /// By tenant, a hash of the erasures that have been applied to its records.
@@ -63,13 +63,13 @@ using erasure_hashes = std::map<std::string, std::string>;
 
 /// An erasure counts only once the records are clean: until then a device would save the name
 /// again.
-tl::expected<erasure_hashes, front::problem> hash_erasures(front::lookup_source& from,
-                                                           const std::string& ledger) {
+tl::expected<erasure_hashes, http_problem> hash_erasures(front::lookup_source& from,
+                                                         const std::string& ledger) {
   if (!from.prepare_stream(ledger))
-    return tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())};
+    return tl::unexpected{problem_of(UNAVAILABLE, records_unavailable())};
   const auto all = nodes::read_erasures(from.store());
   if (!all && all.error().code != storage::error_code::damaged)
-    return tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())};
+    return tl::unexpected{problem_of(UNAVAILABLE, records_unavailable())};
   // A restore may list the same erasures in another order.
   std::set<std::pair<std::string, std::string>> applied;
   for (const auto& x : all.value_or(std::vector<Erasure>{}))
@@ -98,7 +98,7 @@ query_result<EditionGet> get_edition(const EditionGet& asked, const league_query
   const auto salt = find(edition_mark_lookup, "team-manager/" + pyramid);
   const auto erasures = find(erasures_lookup, actors::erasure_ledger_address);
   if (!people || !site || !salt || !erasures)
-    return refuse(UNAVAILABLE, front::records_unavailable());
+    return refuse(UNAVAILABLE, records_unavailable());
   // They change with every new team, which withdraws nothing.
   league->mutable_youth()->clear_adult_teams();
   // The revision tells rules that were relaxed and tightened again from the original ones.

@@ -208,17 +208,18 @@ void keep_nearest_matches(LeagueHome& home) {
   });
 }
 
-tl::expected<home_material, refusal> read_home_material(front::gateway& runtime, view_reader& views,
+tl::expected<home_material, refusal> read_home_material(league_services& services,
+                                                        view_reader& views,
                                                         front::consistency level,
                                                         const std::string& pyramid) {
   int64_t changed_ms = 0;
   const auto ask = [&](uint32_t number, front::read_client::shared_message question) {
     auto result
-      = runtime.reader.wait_for(*catalogue_data::find(number), std::move(question), level);
+      = services.base.reader.wait_for(*catalogue_data::find(number), std::move(question), level);
     changed_ms = std::max(changed_ms, result.changed_ms);
     return std::move(result.reply);
   };
-  optional_reads reads{runtime.access, ask};
+  optional_reads reads{services.base.access, ask};
   auto out = read_joined_structure(views, pyramid).and_then([&](const auto& structure) {
     // Rows do not say when they changed, which decides whether stale rules cover them.
     if (level == front::consistency::replica)
@@ -229,7 +230,8 @@ tl::expected<home_material, refusal> read_home_material(front::gateway& runtime,
     return out;
   out->changed_ms = changed_ms;
   // The page is still useful without the link to the forms.
-  if (const auto forms = read_entry_forms(views, out->league.pyramid(), runtime.time.now_ms()))
+  if (const auto forms
+      = read_entry_forms(views, out->league.pyramid(), services.base.time.now_ms()))
     for (const auto& form : *forms)
       if (is_public_form(form))
         out->league.add_entry_forms(form.terms().title());

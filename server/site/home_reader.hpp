@@ -3,7 +3,7 @@
 
 #include "messages/league/site/home.pb.h"
 #include "messages/runtime/error.hpp"
-#include "nodes/front/dispatch/gateway.hpp"
+#include "server/shared/gateway/league_services.hpp"
 
 #include <tl/expected.hpp>
 
@@ -32,7 +32,8 @@ struct home_material {
 
 /// Reads the league that `pyramid` is or has joined. It reads one season of each competition, and
 /// nothing of other leagues. Blocks.
-tl::expected<home_material, refusal> read_home_material(front::gateway& runtime, view_reader& views,
+tl::expected<home_material, refusal> read_home_material(league_services& services,
+                                                        view_reader& views,
                                                         front::consistency level,
                                                         const std::string& pyramid);
 

@@ -1,34 +1,34 @@
 // What visitors see first: a league's home page, the search, and a league's legal texts.
-#include "server/shared/gateway/route_groups.hpp"
 
 #include "messages/league/field_names.hpp"
 #include "messages/league/site/home.hpp"
+#include "messages/runtime/direct_json.hpp"
 #include "messages/runtime/text.hpp"
 #include "server/shared/gateway/league_query.hpp"
 #include "server/site/league_search.hpp"
 #include "server/site/legal_texts.hpp"
+#include "server/site/site_routes.hpp"
+#include "server/site/site_services.hpp"
 
 namespace touchline::server {
 
 namespace {
 
-constexpr front::route_parameter home_pyramid_in_path{"pyramid", "path",
-                                                      "The league's key, such as en"};
+constexpr route_parameter home_pyramid_in_path{"pyramid", "path", "The league's key, such as en"};
 
 template <class Reply>
 auto responder_for(league_services& services, const front::shared_exchange& x) {
-  return [&services, x](const tl::expected<Reply, front::problem>& reply) {
+  return [&services, x](const tl::expected<Reply, http_problem>& reply) {
     services.note_staleness(*x, services.sources_for(*x));
     if (!reply)
       return x->refuse(reply.error());
-    x->respond(front::read_response({front::answer_json(*reply), "application/json"}, x->request,
-                                    x->is_for_everybody));
+    x->respond(read_response_for(*x, plain_json(*reply)));
   };
 }
 
 template <class Reply>
 front::route_description describe_read(const char* summary,
-                                       std::vector<front::route_parameter> parameters) {
+                                       std::vector<route_parameter> parameters) {
   parameters.push_back(front::if_none_match);
   return {.summary = summary,
           .parameters = std::move(parameters),
@@ -37,23 +37,24 @@ front::route_description describe_read(const char* summary,
 }
 
 void serve_league_home(league_services& services, const front::shared_exchange& x) {
-  services.sources_for(*x).homes.find(x->path.field("pyramid"), *x->holder,
-                                      responder_for<LeagueHome>(services, x));
+  services.get<site_services>()
+    .homes_in(services.sources_for(*x))
+    .find(x->path.field("pyramid"), *x->holder, responder_for<LeagueHome>(services, x));
 }
 
 query_result<SearchRequest> answer_search(const SearchRequest& asked, const league_query& query) {
-  const auto from = query.services.sources_for(query.current.request());
+  const auto from = query.services.sources_for(query.exchange());
   auto found = search_leagues(query.services.directory, from.level, asked, query.who);
   if (!found)
     return query.current.reject(found.error());
-  query.services.note_staleness(query.current.request(), from);
+  query.services.note_staleness(query.exchange(), from);
   return std::move(*found);
 }
 
 void serve_legal_texts(league_services& services, const front::shared_exchange& x) {
   const auto pyramid = x->path.field("pyramid");
   if (auto why = check_key(field_names::league_key, pyramid))
-    return x->refuse(front::wrong(INVALID_ARGUMENT, *why, "pyramid"));
+    return x->refuse(problem_of(INVALID_ARGUMENT, *why, "pyramid"));
   find_legal_texts(services, services.sources_for(*x), pyramid,
                    front::gatekeeper::token_of(x->request), responder_for<LegalTexts>(services, x));
 }

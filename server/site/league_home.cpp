@@ -3,9 +3,9 @@
 #include "messages/league/privacy/committee.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/front/http/common_phrases.hpp"
 #include "server/shared/gateway/league_problems.hpp"
 #include "server/site/home_reader.hpp"
+#include "touchline/http_problem.hpp"
 
 #include <algorithm>
 #include <map>
@@ -108,18 +108,18 @@ void league_homes::find(const std::string& pyramid, const Grant& who, callback d
     return done(tl::unexpected{removed_league()});
   published_.find_access(
     "site/" + pyramid, [this, pyramid, who, done = std::move(done)](
-                         const tl::expected<publication, front::problem>& rules) {
+                         const tl::expected<publication, http_problem>& rules) {
       if (!rules)
         return done(tl::unexpected{rules.error()});
-      if (!may_read(who, pyramid, rules->disclosure, runtime_.config.public_reads))
+      if (!may_read(who, pyramid, rules->disclosure, services_.base.config.public_reads))
         return done(
           tl::unexpected{rules->is_suspended ? suspended_league(who) : private_league(who)});
       std::unique_lock guard{mutex_};
       if (reads_.post([this, pyramid] { answer_callers(pyramid); },
-                      runtime_.tenants.visitors_of(pyramid)))
+                      services_.base.tenants.visitors_of(pyramid)))
         return waiting_[pyramid].push_back({who, done});
       guard.unlock();
-      done(tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())});
+      done(tl::unexpected{problem_of(UNAVAILABLE, records_unavailable())});
     });
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
@@ -130,18 +130,18 @@ void league_homes::answer_callers(const std::string& pyramid) {
   guard.unlock();
   if (!callers)
     return;
-  const directory_reader leagues{directory_, level_, {}};
+  const directory_reader leagues{services_.directory, level_, {}};
   const auto& failure = leagues.failure();
   const auto material = failure ? tl::unexpected{*failure}
-                                : read_home_material(runtime_, leagues.views(), level_, pyramid);
+                                : read_home_material(services_, leagues.views(), level_, pyramid);
   for (const auto& [who, done] : callers.mapped())
     done(material ? filter(pyramid, who, *material)
-                  : tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())});
+                  : tl::unexpected{problem_of(UNAVAILABLE, records_unavailable())});
 }
 
-tl::expected<LeagueHome, front::problem> league_homes::filter(const std::string& pyramid,
-                                                              const Grant& who,
-                                                              const home_material& material) {
+tl::expected<LeagueHome, http_problem> league_homes::filter(const std::string& pyramid,
+                                                            const Grant& who,
+                                                            const home_material& material) {
   if (!material.exists)
     return tl::unexpected{removed_league()};
   std::set<std::string> tenants{pyramid, material.league.pyramid()};
@@ -152,10 +152,10 @@ tl::expected<LeagueHome, front::problem> league_homes::filter(const std::string&
     auto rules = published_.wait_for_access("site/" + key);
     if (!rules)
       return tl::unexpected{rules.error()};
-    if (!may_read_entity(who, key, *rules, runtime_.config.public_reads))
+    if (!may_read_entity(who, key, *rules, services_.base.config.public_reads))
       continue;
     if (material.changed_ms > rules->covers_until_ms)
-      return tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())};
+      return tl::unexpected{problem_of(UNAVAILABLE, records_unavailable())};
     readable.emplace(key, std::move(*rules));
   }
   if (!readable.contains(pyramid))

@@ -2,9 +2,7 @@
 #pragma once
 
 #include "messages/league/site/home.pb.h"
-#include "nodes/front/dispatch/gateway.hpp"
-#include "server/shared/gateway/league_directory.hpp"
-#include "server/shared/gateway/publications.hpp"
+#include "server/shared/gateway/league_services.hpp"
 
 #include <cstddef>
 #include <functional>
@@ -28,17 +26,15 @@ struct home_material;
 /// Callers who wait for the same league share one read. Thread safe.
 class league_homes {
 public:
-  using callback = std::function<void(tl::expected<LeagueHome, front::problem>)>;
+  using callback = std::function<void(tl::expected<LeagueHome, http_problem>)>;
 
   /// The arguments must outlive it, and the gateway must close before it is destroyed. Entities
   /// are read at `level`.
-  league_homes(front::gateway& runtime, league_directory& directory, front::consistency level,
-               publications& published)
-    : runtime_{runtime},
-      directory_{directory},
+  league_homes(league_services& services, front::consistency level, publications& published)
+    : services_{services},
       level_{level},
       published_{published},
-      reads_{runtime.pools.visitors.add_queue(
+      reads_{services.base.pools.visitors.add_queue(
         level == front::consistency::replica ? "replica-homes" : "homes", max_waiting_homes)} {}
 
   /// Calls `done` at once or later, on any thread, with what `who` may see; `Grant{}` is a visitor.
@@ -54,11 +50,10 @@ private:
   };
 
   void answer_callers(const std::string& pyramid);
-  tl::expected<LeagueHome, front::problem> filter(const std::string& pyramid, const Grant& who,
-                                                  const home_material& material);
+  tl::expected<LeagueHome, http_problem> filter(const std::string& pyramid, const Grant& who,
+                                                const home_material& material);
 
-  front::gateway& runtime_;
-  league_directory& directory_;
+  league_services& services_;
   const front::consistency level_;
   publications& published_;
   front::job_queue& reads_;

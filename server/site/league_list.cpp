@@ -1,10 +1,10 @@
 // GET /v1/leagues: the divisions and cups, with their seasons.
-#include "server/shared/gateway/route_groups.hpp"
 
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/front/api/json_schema.hpp"
+#include "server/site/site_routes.hpp"
+#include "text/json_schema.hpp"
 #include "text/percent_encoding.hpp"
 
 #include <nlohmann/json.hpp>
@@ -30,7 +30,7 @@ struct league_list_query {
 };
 
 nlohmann::json leagues_schema() {
-  using namespace front::json_schema;
+  using namespace json_schema;
   auto former_keys = list_of(text());
   former_keys["description"] = "The keys that the division had as part of a separate league. Its "
                                "earlier seasons are listed under them.";
@@ -60,24 +60,24 @@ nlohmann::json leagues_schema() {
 }
 
 /// Unlike a query in the catalogue, this route ignores unknown parameters.
-tl::expected<league_list_query, front::problem> read_league_list_query(std::string query) {
+tl::expected<league_list_query, http_problem> read_league_list_query(std::string query) {
   league_list_query out;
   out.pyramid = take_parameter(query, "pyramid");
   if (auto why = check_key(field_names::league_key, out.pyramid); why && !out.pyramid.empty())
-    return tl::unexpected{front::wrong(INVALID_ARGUMENT, *why, "pyramid")};
+    return tl::unexpected{problem_of(INVALID_ARGUMENT, *why, "pyramid")};
   if (const auto after = take_parameter(query, "after"); !after.empty()) {
     const auto slash = after.find('/');
     out.after_pyramid = after.substr(0, slash);
     out.after_division = slash == std::string::npos ? "" : after.substr(slash + 1);
     if (check_key("", out.after_pyramid) || check_key("", out.after_division))
-      return tl::unexpected{front::wrong(
+      return tl::unexpected{problem_of(
         INVALID_ARGUMENT, "`after` must be the value of `next` from the previous page.", "after")};
   }
   if (const auto limit = take_parameter(query, "limit"); !limit.empty()) {
     const auto* end = std::to_address(limit.end());
     const auto [stop, failed] = std::from_chars(limit.data(), end, out.limit);
     if (failed != std::errc{} || stop != end || out.limit == 0 || out.limit > max_listed_leagues)
-      return tl::unexpected{front::wrong(
+      return tl::unexpected{problem_of(
         INVALID_ARGUMENT,
         fmt::format("The limit must be a number from 1 to {}.", max_listed_leagues), "limit")};
   }
@@ -136,9 +136,9 @@ front::http_response serve_league_list(league_services& services, front::exchang
   directory_reader leagues{services.directory, from.level, *x.holder};
   auto text = write_league_list(leagues, *query, services.hosting.is_in_use());
   if (const auto& failure = leagues.failure())
-    return front::response_of(front::problem_of(*failure));
+    return front::response_of(problem_of(*failure));
   services.note_staleness(x, from);
-  return front::read_response({std::move(text), "application/json"}, x.request, x.is_for_everybody);
+  return read_response_for(x, std::move(text));
 }
 
 } // namespace

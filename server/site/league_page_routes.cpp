@@ -1,13 +1,17 @@
-// Routes for browsers whose response depends on the league.
+// The pages, manifests and crests that browsers load.
 #include "messages/league/field_names.hpp"
-#include "server/shared/gateway/route_groups.hpp"
 
 #include "messages/league/site/site.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/http/entity_tag.hpp"
+#include "nodes/front/http/packed_text.hpp"
 #include "nodes/front/page_files.hpp"
 #include "server/site/page_reader.hpp"
+#include "server/site/site_routes.hpp"
+#include "server/site/site_services.hpp"
 #include "text/percent_encoding.hpp"
+
+#include <nlohmann/json.hpp>
 
 #include <algorithm>
 
@@ -37,7 +41,7 @@ front::http_response picture_response(const std::string& bytes,
 }
 
 /// A private league looks like an unknown one wherever the API does not tell them apart either.
-pages::page page_for_problem(const front::problem& why, const front::exchange& x,
+pages::page page_for_problem(const http_problem& why, const front::exchange& x,
                              const pages::language& words) {
   if (x.config.public_reads && why.detail.code() == suspended_league({}).detail.code())
     return pages::suspended_page(words);
@@ -48,7 +52,7 @@ pages::page page_for_problem(const front::problem& why, const front::exchange& x
 
 /// The page as it is embedded in the program. The browser then reads its content.
 front::http_response page_without_content(league_services& services, const front::exchange& x) {
-  ++services.pages_without_content;
+  ++services.get<site_services>().pages_without_content;
   return front::page_response(*front::find_page_file("/"), x.request);
 }
 
@@ -92,12 +96,50 @@ front::http_response write_embedded_page(league_services& services, const front:
   return out;
 }
 
+const front::page_file& plain_manifest() {
+  return *front::find_page_file("/page/offline/app.webmanifest");
+}
+
+/// The page's own manifest, with the league's name and colour.
+std::string manifest_of(const LeagueHome& league) {
+  auto manifest = nlohmann::json::parse(plain_manifest().bytes);
+  // An app on an iPhone does not share the browser's storage, so its address names the league.
+  manifest["id"] = manifest["start_url"] = "/?league=" + percent_encoded(league.pyramid());
+  if (!league.name().empty())
+    manifest["name"] = manifest["short_name"] = league.name();
+  if (!league.site().colour().empty())
+    manifest["theme_color"] = league.site().colour();
+  return manifest.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
+/// A private league gets the same manifest as one that does not exist. Other failures are reported,
+/// so that an installed app keeps its name.
+void serve_manifest(league_services& services, const front::shared_exchange& x) {
+  services.get<site_services>()
+    .homes_in(services.public_sources())
+    .find(x->path.field("pyramid"), {}, [x](const tl::expected<LeagueHome, http_problem>& league) {
+      if (league)
+        return x->respond(
+          front::packed_text{manifest_of(*league), "application/manifest+json"}.response(
+            x->request));
+      if (league.error().code != NOT_FOUND && league.error().code != UNAUTHENTICATED)
+        return x->refuse(league.error());
+      x->respond(front::page_response(plain_manifest(), x->request));
+    });
+}
+
+/// The same for every team. The key follows "#" in its address, which browsers never send.
+void serve_parents_page(const front::shared_exchange& x) {
+  auto out = front::page_response(*front::find_page_file("/page/parents.html"), x->request);
+  out.set("X-Robots-Tag", not_indexed);
+  x->respond(std::move(out));
+}
+
 void serve_crest(league_services& services, const front::shared_exchange& x) {
   auto get = std::make_shared<CrestGet>();
   get->set_league(x->path.field("league"));
   if (x->path.malformed || check_key(field_names::league_key, get->league()))
-    return x->refuse(
-      front::wrong(INVALID_ARGUMENT, "The path does not contain a valid league key."));
+    return x->refuse(problem_of(INVALID_ARGUMENT, "The path does not contain a valid league key."));
   services.when_shown(x, league_address(get->league()), [&services, x, get] {
     services.base.reader.ask(
       *catalogue_data::find(number_of<CrestGet>), get, x->wanted,
@@ -106,7 +148,7 @@ void serve_crest(league_services& services, const front::shared_exchange& x) {
         x->stale_ms = std::max(x->stale_ms, result.stale_ms);
         Crest crest;
         if (!reply.ok() || !crest.ParseFromString(reply.body))
-          return x->refuse(front::problem_of({reply.ok() ? DAMAGED : reply.code, reply.text}));
+          return x->refuse(problem_of({reply.ok() ? DAMAGED : reply.code, reply.text}));
         x->respond(picture_response(crest.image(), x->request));
       });
   });
@@ -119,12 +161,16 @@ void serve_league_page(league_services& services, const front::shared_exchange& 
   // The page is sent without content rather than wait for a leader or refuse the visitor.
   if ((!base.replicas && base.access.partition_without_leader())
       || base.count_request(*x, std::nullopt) != 0
-      || !services.pages.post([&services, x] { x->respond(write_page(services, *x)); },
-                              x->request.share))
+      || !services.get<site_services>().pages.post(
+        [&services, x] { x->respond(write_page(services, *x)); }, x->request.share))
     x->respond(page_without_content(services, *x));
 }
 
 void add_league_page_routes(front::route_list& routes, league_services& services) {
+  routes.add(
+    {"GET", "/parents", "page", permission::anyone, serve_parents_page, front::outside_api});
+  routes.add({"GET", "/manifest/{pyramid}", "page", permission::anyone,
+              std::bind_front(serve_manifest, std::ref(services)), front::outside_api});
   const auto add_page = [&routes, &services](const std::string& path) {
     auto& added
       = routes.add({"GET", path, "page", permission::anyone,
@@ -138,10 +184,10 @@ void add_league_page_routes(front::route_list& routes, league_services& services
   std::string address = "/league/{league}";
   for (int parts = 2; parts <= max_address_parts; ++parts, address += "/{more}")
     add_page(address);
-  routes.add(
-    {"GET", "/embed/{league}/{what}", "embedded-page", permission::anyone,
-     front::on_queue(services.pages, std::bind_front(write_embedded_page, std::ref(services))),
-     front::outside_api});
+  routes.add({"GET", "/embed/{league}/{what}", "embedded-page", permission::anyone,
+              front::on_queue(services.get<site_services>().pages,
+                              std::bind_front(write_embedded_page, std::ref(services))),
+              front::outside_api});
   auto& crest
     = routes.add({"GET", "/v1/leagues/{league}/crest/image", "crest.image", permission::reader,
                   std::bind_front(serve_crest, std::ref(services)), front::outside_api});

@@ -150,20 +150,20 @@ private:
 
 } // namespace
 
-tl::expected<SearchResults, front::problem> search_leagues(league_directory& directory,
-                                                           front::consistency level,
-                                                           const SearchRequest& request,
-                                                           const Grant& who) {
+tl::expected<SearchResults, http_problem> search_leagues(league_directory& directory,
+                                                         front::consistency level,
+                                                         const SearchRequest& request,
+                                                         const Grant& who) {
   if (count_code_points(request.q()).value_or(SIZE_MAX) > max_search_code_points)
     return tl::unexpected{
-      front::wrong(INVALID_ARGUMENT,
-                   phrase("route.search-too-long",
-                          "A search can have at most {limit} characters. Enter fewer words.",
-                          {{"limit", max_search_code_points}}),
-                   "q")};
+      problem_of(INVALID_ARGUMENT,
+                 phrase("route.search-too-long",
+                        "A search can have at most {limit} characters. Enter fewer words.",
+                        {{"limit", max_search_code_points}}),
+                 "q")};
   directory_reader leagues{directory, level, who};
   return directory_search{leagues, request}.run().map_error(
-    [](const refusal& why) { return front::problem_of(why); });
+    [](const refusal& why) { return problem_of(why); });
 }
 
 } // namespace touchline::server

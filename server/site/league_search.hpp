@@ -14,9 +14,9 @@ inline constexpr std::size_t search_page_size = 25;
 inline constexpr std::size_t max_search_code_points = 100;
 
 /// Finds one page of what `who` may read; `Grant{}` is a visitor. Blocks.
-tl::expected<SearchResults, front::problem> search_leagues(league_directory& directory,
-                                                           front::consistency level,
-                                                           const SearchRequest& request,
-                                                           const Grant& who);
+tl::expected<SearchResults, http_problem> search_leagues(league_directory& directory,
+                                                         front::consistency level,
+                                                         const SearchRequest& request,
+                                                         const Grant& who);
 
 } // namespace touchline::server

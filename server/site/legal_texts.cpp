@@ -14,7 +14,7 @@ void identify_reader(league_services& services, const std::optional<std::string>
   if (!token)
     return done(Grant{});
   services.base.tokens.authenticate(*token,
-                                    [&services, done](tl::expected<Grant, front::problem> grant) {
+                                    [&services, done](tl::expected<Grant, http_problem> grant) {
                                       if (!grant)
                                         return done(std::move(grant));
                                       extend_grant(services.rules, std::move(*grant), done);
@@ -25,14 +25,13 @@ void identify_reader(league_services& services, const std::optional<std::string>
 
 void find_legal_texts(league_services& services, const league_sources& from,
                       const std::string& pyramid, const std::optional<std::string>& token,
-                      const std::function<void(tl::expected<LegalTexts, front::problem>)>& done) {
+                      const std::function<void(tl::expected<LegalTexts, http_problem>)>& done) {
   const auto parse = [done](const front::read_result& result) {
     const auto& reply = result.reply;
     LegalTexts texts;
     // No league has such texts until an upgrade is finished.
     if (reply.code != UNSUPPORTED && (!reply.ok() || !texts.ParseFromString(reply.body)))
-      return done(
-        tl::unexpected{front::problem_of({reply.ok() ? DAMAGED : reply.code, reply.text})});
+      return done(tl::unexpected{problem_of({reply.ok() ? DAMAGED : reply.code, reply.text})});
     done(std::move(texts));
   };
   const auto read = [&services, level = from.level, pyramid, parse] {
@@ -41,7 +40,7 @@ void find_legal_texts(league_services& services, const league_sources& from,
     services.base.reader.ask(*catalogue_data::find(number_of<LegalGet>), std::move(get), {level},
                              parse);
   };
-  const auto read_as = [pyramid, read, done](const tl::expected<Grant, front::problem>& who) {
+  const auto read_as = [pyramid, read, done](const tl::expected<Grant, http_problem>& who) {
     if (!who)
       return done(tl::unexpected{who.error()});
     if (!is_insider(*who, pyramid))
@@ -49,7 +48,7 @@ void find_legal_texts(league_services& services, const league_sources& from,
     read();
   };
   const auto ask = [&services, token, read, read_as,
-                    done](const tl::expected<publication, front::problem>& rules) {
+                    done](const tl::expected<publication, http_problem>& rules) {
     if (!rules)
       return done(tl::unexpected{rules.error()});
     if (rules->is_removed) {

@@ -16,6 +16,6 @@ namespace touchline::server {
 /// `pyramid` must be a valid key. `done` is called at once or later, on any thread.
 void find_legal_texts(league_services& services, const league_sources& from,
                       const std::string& pyramid, const std::optional<std::string>& token,
-                      const std::function<void(tl::expected<LegalTexts, front::problem>)>& done);
+                      const std::function<void(tl::expected<LegalTexts, http_problem>)>& done);
 
 } // namespace touchline::server

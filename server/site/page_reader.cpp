@@ -8,6 +8,7 @@
 #include "server/site/league_search.hpp"
 #include "server/site/legal_texts.hpp"
 #include "server/site/pages/league_pages.hpp"
+#include "server/site/site_services.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -16,7 +17,7 @@ namespace touchline::server {
 
 namespace {
 
-using found_page = tl::expected<pages::page, front::problem>;
+using found_page = tl::expected<pages::page, http_problem>;
 
 template <class Get>
 Get about_league(const std::string& pyramid) {
@@ -66,12 +67,12 @@ private:
     return out;
   }
 
-  tl::expected<SearchResults, front::problem> search_for(const SearchRequest& request) const {
+  tl::expected<SearchResults, http_problem> search_for(const SearchRequest& request) const {
     return reads_
       .start<SearchResults>([&](const auto& done) {
         auto& services = reads_.services();
         const auto run = [&services, level = reads_.sources().level, request,
-                          done](const std::optional<front::problem>& refused) {
+                          done](const std::optional<http_problem>& refused) {
           done(refused ? tl::unexpected{*refused}
                        : search_leagues(services.directory, level, request, {}));
         };
@@ -80,21 +81,22 @@ private:
       .get();
   }
 
-  tl::expected<LeagueHome, front::problem> home_of(const std::string& pyramid) const {
+  tl::expected<LeagueHome, http_problem> home_of(const std::string& pyramid) const {
     return reads_
-      .start<LeagueHome>([&](const auto& done) { reads_.sources().homes.find(pyramid, {}, done); })
+      .start<LeagueHome>([&](const auto& done) {
+        reads_.services().get<site_services>().homes_in(reads_.sources()).find(pyramid, {}, done);
+      })
       .get();
   }
 
-  tl::expected<std::string, front::problem> current_season(const std::string& key) const;
+  tl::expected<std::string, http_problem> current_season(const std::string& key) const;
 
   const visitor_reads& reads_;
   const pages::page_query& query_;
   const pages::language& words_;
 };
 
-tl::expected<std::string, front::problem> page_reader::current_season(
-  const std::string& key) const {
+tl::expected<std::string, http_problem> page_reader::current_season(const std::string& key) const {
   const auto teams = reads_.ask<Teams>(about_division<TeamList>(key)).get();
   if (teams && !teams->season().empty())
     return teams->season();
@@ -185,7 +187,7 @@ found_page page_reader::competition(pages::page_address where) const {
     where.page = "fixtures";
     where.rest.clear();
   }
-  tl::expected<LeagueTable, front::problem> table;
+  tl::expected<LeagueTable, http_problem> table;
   if (where.page == "table") {
     table = reads_.ask<LeagueTable>(about_season<LeagueTableGet>(where)).get();
     // All of a cup's rows have a group, but so have those of a division after a split.
@@ -244,10 +246,10 @@ pages::page_league read_page_league(const visitor_reads& reads, const std::strin
   return out;
 }
 
-tl::expected<pages::page, front::problem> read_page(const visitor_reads& reads,
-                                                    const pages::page_address& where,
-                                                    const pages::page_query& query,
-                                                    const pages::language& words) {
+tl::expected<pages::page, http_problem> read_page(const visitor_reads& reads,
+                                                  const pages::page_address& where,
+                                                  const pages::page_query& query,
+                                                  const pages::language& words) {
   const page_reader reader{reads, query, words};
   switch (where.area) {
     case pages::page_area::start:

@@ -12,9 +12,9 @@ pages::page_league read_page_league(const visitor_reads& reads, const std::strin
 
 /// NOT_FOUND if there is no such page, and UNAUTHENTICATED if its league is private. Blocks until
 /// the deadline of `reads` at the latest.
-tl::expected<pages::page, front::problem> read_page(const visitor_reads& reads,
-                                                    const pages::page_address& where,
-                                                    const pages::page_query& query,
-                                                    const pages::language& words);
+tl::expected<pages::page, http_problem> read_page(const visitor_reads& reads,
+                                                  const pages::page_address& where,
+                                                  const pages::page_query& query,
+                                                  const pages::language& words);
 
 } // namespace touchline::server

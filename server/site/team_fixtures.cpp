@@ -6,11 +6,11 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
-#include "nodes/front/http/common_phrases.hpp"
 #include "server/exports/calendar_parts.hpp"
 #include "server/shared/gateway/link_keys.hpp"
 #include "server/shared/gateway/moved_teams.hpp"
 #include "server/shared/reads/optional_reads.hpp"
+#include "touchline/http_problem.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -83,26 +83,26 @@ std::string league_name_of(optional_reads& reads, const std::string& pyramid) {
   return league.settings().name();
 }
 
-tl::expected<std::vector<calendar_part>, front::problem> read_unfiltered_parts(
+tl::expected<std::vector<calendar_part>, http_problem> read_unfiltered_parts(
   league_services& services, const std::string& team, const FixtureList& list) {
   if (list.teams().empty())
     return {};
   const auto address = "fixture-manager/" + list.league() + '/' + list.season();
   if (const auto written = services.base.access.wait_for(address); !written)
-    return tl::unexpected{front::problem_of(written.error())};
+    return tl::unexpected{problem_of(written.error())};
   const auto stamp_ms = last_change_ms(services.base.access.store(), address);
   if (!stamp_ms)
-    return tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())};
+    return tl::unexpected{problem_of(UNAVAILABLE, records_unavailable())};
   Grant server;
   server.set_role(OPERATOR);
   return read_calendar_parts(services, server, team, list, *stamp_ms);
 }
 
-front::problem shared_team_left() {
-  return front::wrong(NOT_FOUND,
-                      phrase("route.link-team-left",
-                             "This team no longer plays in the league. Ask the club for its "
-                             "fixtures."));
+http_problem shared_team_left() {
+  return problem_of(NOT_FOUND,
+                    phrase("route.link-team-left",
+                           "This team no longer plays in the league. Ask the club for its "
+                           "fixtures."));
 }
 
 void add_shared_match(const calendar_part& part, const Fixture& match, const std::string& team,
@@ -124,29 +124,27 @@ void add_shared_match(const calendar_part& part, const Fixture& match, const std
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 void check_team_link(league_services& services, const std::string& key,
                      const shared_team_callback& done) {
-  const auto with_link
-    = [&services, done](const tl::expected<checked_link, front::problem>& found) {
-        if (!found || found->link.teams().empty())
-          return done(tl::unexpected{found ? revoked_link() : found.error()});
-        const auto with_maker = [done, place = team_of_link(found->link)](
-                                  const tl::expected<Grant, front::problem>& maker) {
+  const auto with_link = [&services, done](const tl::expected<checked_link, http_problem>& found) {
+    if (!found || found->link.teams().empty())
+      return done(tl::unexpected{found ? revoked_link() : found.error()});
+    const auto with_maker
+      = [done, place = team_of_link(found->link)](const tl::expected<Grant, http_problem>& maker) {
           if (maker)
             return done(shared_team{*maker, place});
           // The refusal would name the maker.
           const bool is_final = maker.error().code == FORBIDDEN;
           done(tl::unexpected{is_final ? revoked_link()
-                                       : front::wrong(UNAVAILABLE, front::records_unavailable())});
+                                       : problem_of(UNAVAILABLE, records_unavailable())});
         };
-        extend_grant(services.rules, grant_of_maker(found->maker), with_maker);
-      };
-  check_link(services.base.client, services.published, services.base.key, key, link_scope::team,
-             with_link);
+    extend_grant(services.rules, grant_of_maker(found->maker), with_maker);
+  };
+  check_link(services, key, link_scope::team, with_link);
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
-tl::expected<shared_fixtures, front::problem> read_shared_fixtures(league_services& services,
-                                                                   const Grant& maker,
-                                                                   const team_place& place) {
+tl::expected<shared_fixtures, http_problem> read_shared_fixtures(league_services& services,
+                                                                 const Grant& maker,
+                                                                 const team_place& place) {
   optional_reads reads{services.base.access};
   auto team = reads.read<TeamDetails>(team_request(place.pyramid, place.team));
   bool may_share = may_share_team(maker, place);
@@ -160,14 +158,14 @@ tl::expected<shared_fixtures, front::problem> read_shared_fixtures(league_servic
   const auto list = plays ? current_list_of(reads, team) : FixtureList{};
   shared_fixtures out{team.team(), team.name(), plays ? league_name_of(reads, pyramid) : "", {}};
   if (const auto& failure = reads.failure())
-    return tl::unexpected{front::problem_of(*failure)};
+    return tl::unexpected{problem_of(*failure)};
   if (!may_share)
     return tl::unexpected{revoked_link()};
   if (!plays)
     return tl::unexpected{shared_team_left()};
   const auto rules = services.published.wait_for("team/" + pyramid + '/' + team.team());
   if (rules.is_assumed)
-    return tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())};
+    return tl::unexpected{problem_of(UNAVAILABLE, records_unavailable())};
   if (rules.is_removed)
     return tl::unexpected{shared_team_left()};
   auto parts = read_unfiltered_parts(services, team.team(), list);

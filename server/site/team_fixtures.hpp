@@ -20,7 +20,7 @@ struct shared_team {
   team_place place;
 };
 
-using shared_team_callback = std::function<void(const tl::expected<shared_team, front::problem>&)>;
+using shared_team_callback = std::function<void(const tl::expected<shared_team, http_problem>&)>;
 
 /// UNAUTHENTICATED if the link no longer works. `done` is called at once or later, on any thread.
 void check_team_link(league_services& services, const std::string& key,
@@ -38,9 +38,9 @@ struct shared_fixtures {
 
 /// Follows the team if it has moved into another league. UNAUTHENTICATED if `maker` may no longer
 /// share it, and NOT_FOUND if it has left. Blocks.
-tl::expected<shared_fixtures, front::problem> read_shared_fixtures(league_services& services,
-                                                                   const Grant& maker,
-                                                                   const team_place& place);
+tl::expected<shared_fixtures, http_problem> read_shared_fixtures(league_services& services,
+                                                                 const Grant& maker,
+                                                                 const team_place& place);
 
 /// The same matches as one list.
 TeamFixtures list_shared_fixtures(const shared_fixtures& from);

@@ -1,25 +1,25 @@
-// A link for parents: its page, and the only two routes that accept its key.
-#include "nodes/front/api/operation_response.hpp"
-#include "nodes/front/page_files.hpp"
-#include "server/shared/gateway/route_groups.hpp"
+// The only two routes that accept the key of a link for parents.
+#include "messages/runtime/direct_json.hpp"
+#include "server/site/site_routes.hpp"
 #include "server/site/team_fixtures.hpp"
 
 namespace touchline::server {
 
 namespace {
 
-constexpr const char* not_indexed = "noindex, nofollow";
+using shared_fixtures_format
+  = front::http_response (*)(const shared_fixtures&, const front::exchange&);
 
-using shared_fixtures_format = front::packed_text (*)(const shared_fixtures&);
-
-front::packed_text shared_fixtures_json(const shared_fixtures& x) {
-  return {front::answer_json(list_shared_fixtures(x)), "application/json"};
+front::http_response shared_fixtures_json(const shared_fixtures& found, const front::exchange& x) {
+  return read_response_for(x, plain_json(list_shared_fixtures(found)));
 }
 
-front::packed_text shared_fixtures_calendar(const shared_fixtures& x) {
+front::http_response shared_fixtures_calendar(const shared_fixtures& found,
+                                              const front::exchange& x) {
   // Calendar programs give up on an address that fails, so one without matches is empty instead.
-  return {season_calendar(x.parts, x.team).value_or(empty_calendar(x.name)),
-          "text/calendar; charset=utf-8"};
+  return read_response_for(
+    x, season_calendar(found.parts, found.team).value_or(empty_calendar(found.name)),
+    "text/calendar; charset=utf-8");
 }
 
 front::http_response team_link_response(league_services& services, shared_fixtures_format format,
@@ -28,23 +28,16 @@ front::http_response team_link_response(league_services& services, shared_fixtur
   const auto found = read_shared_fixtures(services, maker, place);
   if (!found)
     return front::response_of(found.error());
-  auto out = front::read_response(format(*found), x.request, false);
+  auto out = format(*found, x);
   out.set("X-Robots-Tag", not_indexed);
   return out;
-}
-
-/// The same for every team. The key follows "#" in its address, which browsers never send.
-void serve_parents_page(const front::shared_exchange& x) {
-  auto out = front::page_response(*front::find_page_file("/page/parents.html"), x->request);
-  out.set("X-Robots-Tag", not_indexed);
-  x->respond(std::move(out));
 }
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 void serve_team_link(league_services& services, shared_fixtures_format format,
                      const front::shared_exchange& x) {
   const auto with_team
-    = [&services, format, x](const tl::expected<shared_team, front::problem>& team) {
+    = [&services, format, x](const tl::expected<shared_team, http_problem>& team) {
         if (!team)
           return x->refuse(team.error());
         front::run_on(services.base.pools.short_reads, x,
@@ -58,9 +51,7 @@ void serve_team_link(league_services& services, shared_fixtures_format format,
 } // namespace
 
 void add_team_link_routes(front::route_list& routes, league_services& services) {
-  routes.add(
-    {"GET", "/parents", "page", permission::anyone, serve_parents_page, front::outside_api});
-  const front::route_parameter key{"key", "query", "The key of a link that was created for a team"};
+  const route_parameter key{"key", "query", "The key of a link that was created for a team"};
   routes.add(
     {"GET", "/v1/team-link", "team-link.get", permission::anyone,
      std::bind_front(serve_team_link, std::ref(services), shared_fixtures_json),

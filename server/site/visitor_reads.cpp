@@ -26,14 +26,14 @@ void visitor_reads::ask_checked(const message_info& info, const shared_message& 
       info, get, {level, 0, rules.covers_until_ms}, [=](const front::read_result& result) {
         const auto& x = result.reply;
         if (!x.ok() || !reply->ParseFromString(x.body))
-          return done(tl::unexpected{front::problem_of({x.ok() ? DAMAGED : x.code, x.text})});
+          return done(tl::unexpected{problem_of({x.ok() ? DAMAGED : x.code, x.text})});
         filter_message({}, pyramid, rules, *reply);
         done(reply);
       });
   };
   auto& published = sources_.published;
   published.find_access(address, [&services, &published, address, pyramid, reply, done,
-                                  ask](const tl::expected<publication, front::problem>& rules) {
+                                  ask](const tl::expected<publication, http_problem>& rules) {
     if (!rules)
       return done(tl::unexpected{rules.error()});
     if (const auto why = check_reader({}, pyramid, *rules, services.base.config.public_reads))

@@ -18,7 +18,7 @@ inline constexpr std::chrono::milliseconds page_deadline{3'000};
 template <class Value>
 class pending_read {
 public:
-  using result = tl::expected<Value, front::problem>;
+  using result = tl::expected<Value, http_problem>;
 
   explicit pending_read(std::chrono::steady_clock::time_point deadline) : deadline_{deadline} {}
 
@@ -31,7 +31,7 @@ public:
   result get() {
     auto answer = promise_->get_future();
     if (answer.wait_until(deadline_) != std::future_status::ready)
-      return tl::unexpected{front::wrong(UNAVAILABLE, "The page could not be read in time.")};
+      return tl::unexpected{problem_of(UNAVAILABLE, "The page could not be read in time.")};
     return answer.get();
   }
 
@@ -75,7 +75,7 @@ public:
 
 private:
   using shared_message = std::shared_ptr<google::protobuf::Message>;
-  using shared_reply = tl::expected<shared_message, front::problem>;
+  using shared_reply = tl::expected<shared_message, http_problem>;
 
   /// Parses the answer into `reply`.
   void ask_checked(const message_info& info, const shared_message& get, const shared_message& reply,

@@ -3,9 +3,9 @@
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/application/built_in_views.hpp"
-#include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/api/operation_response.hpp"
 #include "nodes/front/http/json_response.hpp"
+#include "text/json_schema.hpp"
 #include "text/percent_encoding.hpp"
 
 #include <nlohmann/json.hpp>

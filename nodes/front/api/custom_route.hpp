@@ -18,15 +18,7 @@ namespace touchline::front {
 struct exchange;
 
 using touchline::permission;
-
-/// A parameter of a route.
-struct route_parameter {
-  const char* name;
-  /// "path", "query" or "header".
-  const char* in;
-  std::string_view description;
-  const char* type = "string";
-};
+using touchline::route_parameter;
 
 /// Declares that a route answers with an ETag, and with 304.
 inline constexpr route_parameter if_none_match{

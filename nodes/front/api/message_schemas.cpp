@@ -4,8 +4,8 @@
 #include "messages/runtime/query_options.pb.h"
 #include "nodes/front/api/field_texts.hpp"
 #include "nodes/front/api/gateway_extension.hpp"
-#include "nodes/front/api/json_schema.hpp"
 #include "nodes/records/needed_fields.hpp"
+#include "text/json_schema.hpp"
 #include "touchline/options.pb.h"
 
 #include <algorithm>

@@ -8,10 +8,10 @@
 #include "nodes/front/accounts/credentials.hpp"
 #include "nodes/front/api/field_texts.hpp"
 #include "nodes/front/api/gateway_extension.hpp"
-#include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/api/message_body.hpp"
 #include "nodes/front/api/message_schemas.hpp"
 #include "nodes/front/api/operation_response.hpp"
+#include "text/json_schema.hpp"
 #include "text/program_name.hpp"
 
 #include <google/protobuf/descriptor.h>
@@ -25,6 +25,8 @@
 namespace touchline::front {
 
 namespace json_schema {
+
+using namespace touchline::json_schema;
 
 namespace {
 

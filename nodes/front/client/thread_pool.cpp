@@ -1,5 +1,6 @@
 #include "nodes/front/client/thread_pool.hpp"
 
+#include <algorithm>
 #include <system_error>
 
 namespace touchline::front {
@@ -59,6 +60,12 @@ job_queue& thread_pool::add_queue(std::string name, std::size_t max_waiting,
   auto& added = queues_.emplace_back(*this, std::move(name), max_waiting, max_running);
   added.is_closed_ = is_closed_;
   return added;
+}
+
+job_queue* thread_pool::find_queue(std::string_view name) {
+  const std::lock_guard guard{mutex_};
+  const auto at = std::ranges::find(queues_, name, &job_queue::name_);
+  return at == queues_.end() ? nullptr : &*at;
 }
 
 void thread_pool::start_first_thread() {

@@ -11,6 +11,7 @@
 #include <list>
 #include <mutex>
 #include <string>
+#include <string_view>
 #include <thread>
 #include <vector>
 
@@ -93,6 +94,9 @@ public:
   /// one starts, so its jobs can share data without a mutex.
   job_queue& add_queue(std::string name, std::size_t max_waiting = max_waiting_jobs,
                        std::size_t max_running = 1);
+
+  /// Null if it has none with this name.
+  job_queue* find_queue(std::string_view name);
 
   /// Starts the first thread now, for a pool with one queue whose jobs must never be refused for
   /// lack of a thread. Throws std::system_error if that fails.

@@ -35,6 +35,10 @@ public:
   /// Adds routes to the built-in ones, or replaces some. `messages` outlives their handlers' work.
   virtual void add_routes(route_list& routes, message_handler& messages);
 
+  /// May put checks before a route from `application::route`. If it returns false, this gateway
+  /// does not serve the route.
+  virtual bool adopt_route(custom_route&) { return true; }
+
   /// May respond to a request whose path has no route. If it returns false, the request is refused.
   virtual bool serve_unknown_path(const shared_exchange& x);
 

@@ -39,6 +39,16 @@ void show_pool(caf::telemetry::metric_registry& registry, const pool_status& poo
 
 } // namespace
 
+job_queue* gateway_pools::find_queue(std::string_view name) {
+  std::vector all{&visitors, &operators, &tenants, &accounts};
+  for (auto& pool : queries)
+    all.push_back(&pool);
+  for (auto* pool : all)
+    if (auto* found = pool->find_queue(name))
+      return found;
+  return nullptr;
+}
+
 std::vector<pool_status> gateway_pools::status() const {
   return {visitors.status(), operators.status(), tenants.status(),
           accounts.status(), lookups.status(),   replicas.status()};

@@ -55,6 +55,9 @@ struct gateway_pools {
   /// Completing the email index takes a while, and must not delay sign-ins with user names.
   job_queue& email_lookups = accounts.add_queue("email-lookups");
 
+  /// The queue with this name, or null. Those of `lookups` and `replicas` are not for requests.
+  job_queue* find_queue(std::string_view name);
+
   /// The pools other than `queries`.
   std::vector<pool_status> status() const;
 

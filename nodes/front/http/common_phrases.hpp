@@ -1,18 +1,12 @@
 // The texts of errors that several routes report.
 #pragma once
 
-#include "touchline/phrase.hpp"
+#include "touchline/http_problem.hpp"
 
 namespace touchline::front {
 
-inline phrase records_unavailable() {
-  return phrase("http.records-unavailable",
-                "The server cannot read its records at the moment. Try again in a few seconds.");
-}
-
-inline phrase server_busy() {
-  return phrase("http.busy", "The server is busy. Try again in a few seconds.");
-}
+using touchline::records_unavailable;
+using touchline::server_busy;
 
 inline phrase server_stopping() {
   return phrase("http.stopping", "The server is shutting down.");

@@ -4,13 +4,34 @@
 
 #include <algorithm>
 
-namespace touchline::front {
+namespace touchline {
+
+http_problem problem_of(const refusal& why) {
+  return {.code = why.code, .detail = why.text};
+}
+
+http_problem problem_of(ErrorCode code, phrase detail, std::string field) {
+  return {.code = code, .detail = std::move(detail), .field = std::move(field)};
+}
 
 unsigned http_status(ErrorCode code) {
   const auto* value = ErrorCode_descriptor()->FindValueByNumber(static_cast<int>(code));
   constexpr unsigned internal_error = 500;
   return value ? value->options().GetExtension(error).http_status() : internal_error;
 }
+
+phrase records_unavailable() {
+  return phrase("http.records-unavailable",
+                "The server cannot read its records at the moment. Try again in a few seconds.");
+}
+
+phrase server_busy() {
+  return phrase("http.busy", "The server is busy. Try again in a few seconds.");
+}
+
+} // namespace touchline
+
+namespace touchline::front {
 
 namespace {
 
@@ -47,21 +68,6 @@ http_response response_of(const problem& what) {
   if (what.retry_after_ms > 0 || is_retryable(what.code))
     out.set("Retry-After", std::to_string(std::max<int64_t>(1, (what.retry_after_ms + second_ms - 1)
                                                                  / second_ms)));
-  return out;
-}
-
-problem problem_of(const refusal& why) {
-  problem out;
-  out.code = why.code;
-  out.detail = why.text;
-  return out;
-}
-
-problem wrong(ErrorCode code, phrase detail, std::string field) {
-  problem out;
-  out.code = code;
-  out.detail = std::move(detail);
-  out.field = std::move(field);
   return out;
 }
 

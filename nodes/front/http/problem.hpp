@@ -1,39 +1,26 @@
-// Why a request was not done, as clients read it: application/problem+json (RFC 9457), with the
-// code that shell and logs use.
+// Turns a problem into a response.
 #pragma once
 
 #include "messages/runtime/error.hpp"
 #include "nodes/front/http/http_message.hpp"
+#include "touchline/http_problem.hpp"
 
-#include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace touchline::front {
 
-/// One refusal of a request.
-struct problem {
-  /// Of HTTP; 0 for the one that the list of codes names.
-  unsigned status = 0;
-  ErrorCode code = INVALID_ARGUMENT;
-  /// One sentence that a person can act on.
-  phrase detail;
-  /// The field of the message, the parameter or the header that is wrong; empty for none.
-  std::string field = {};
-  /// When the same request may be sent again, in milliseconds; 0 to say nothing.
-  int64_t retry_after_ms = 0;
-};
+using problem = http_problem;
+using touchline::http_status;
+using touchline::problem_of;
 
-/// The status that touchline/errors.proto gives a code.
-unsigned http_status(ErrorCode code);
-
-/// The response. What may be sent again has Retry-After, in whole seconds of at least one.
+/// A problem that can be retried gets Retry-After, of at least one second.
 http_response response_of(const problem& what);
 
-/// The problem of a refusal from further inside.
-problem problem_of(const refusal& why);
-
-/// A problem that a front finds itself; `field` is the one of the request that causes it.
-problem wrong(ErrorCode code, phrase detail, std::string field = {});
+/// A problem that the gateway finds in a request.
+inline problem wrong(ErrorCode code, phrase detail, std::string field = {}) {
+  return problem_of(code, std::move(detail), std::move(field));
+}
 
 } // namespace touchline::front

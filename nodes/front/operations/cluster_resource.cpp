@@ -257,7 +257,9 @@ cluster_resource::result cluster_resource::show_actors(const operator_request& h
   query.set_limit(how.limit());
   query.set_active_only(how.text("active") == "true");
   return questions(how.token).and_then([&query](nodes::cluster_questions ask) {
-    return ask.actors(query).map(nodes::actors_json).map_error(problem_of);
+    return ask.actors(query).map(nodes::actors_json).map_error([](const refusal& why) {
+      return problem_of(why);
+    });
   });
 }
 
@@ -268,13 +270,15 @@ cluster_resource::result cluster_resource::show_top(const operator_request& how)
   return questions(how.token).and_then([&query](nodes::cluster_questions ask) {
     return ask.top(*query)
       .map([&query](const auto& sample) { return nodes::top_json(*query, sample); })
-      .map_error(problem_of);
+      .map_error([](const refusal& why) { return problem_of(why); });
   });
 }
 
 cluster_resource::result cluster_resource::show_supervisors(const operator_request& how) {
   auto out = questions(how.token).and_then([](nodes::cluster_questions ask) {
-    return ask.supervisors().map(nodes::supervisors_json).map_error(problem_of);
+    return ask.supervisors().map(nodes::supervisors_json).map_error([](const refusal& why) {
+      return problem_of(why);
+    });
   });
   if (const auto& around = services_.around; out && around.is_demo && around.link)
     (*out)["demo"] = {{"gateway_node", around.link->node()}};
@@ -346,7 +350,7 @@ cluster_resource::result cluster_resource::inject_fault(const operator_request& 
   return questions(how.token).and_then([&order](nodes::cluster_questions ask) {
     return ask.inject_fault(order)
       .map([](const auto&) { return json::object(); })
-      .map_error(problem_of);
+      .map_error([](const refusal& why) { return problem_of(why); });
   });
 }
 

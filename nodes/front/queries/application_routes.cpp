@@ -9,22 +9,35 @@ namespace touchline::front {
 
 namespace {
 
+named_schema parse_schema(const route_schema& declared) {
+  if (declared.definition.empty())
+    return {declared.name};
+  return {declared.name, nlohmann::json::parse(declared.definition)};
+}
+
 /// The result refers to the texts of `declared`.
 std::optional<route_description> describe_route(
   const touchline::detail::route_definition& declared) {
   const auto& options = declared.options;
   if (options.description.empty())
     return outside_api;
-  route_description out{.summary = options.description,
-                        .other_request_type = options.request_type,
-                        .content_type
-                        = options.content_type.substr(0, options.content_type.find(';'))};
+  const auto& api = options.api;
+  route_description out{
+    .summary = options.description,
+    .request = parse_schema(api.request),
+    .other_request_type
+    = api.other_request_type.empty() ? options.request_type : api.other_request_type,
+    .status = std::to_string(api.status),
+    .content_type = options.content_type.substr(0, options.content_type.find(';')),
+    .response = parse_schema(api.response),
+    .messages = api.messages};
   for (const auto& [name, text] : options.parameters) {
     const bool is_in_path = declared.path.find('{' + name + '}') != std::string::npos;
     out.parameters.push_back({name.c_str(), is_in_path ? "path" : "query", text});
   }
   for (const auto& [name, text] : options.headers)
     out.parameters.push_back({name.c_str(), "header", text});
+  out.parameters.insert(out.parameters.end(), api.parameters.begin(), api.parameters.end());
   return out;
 }
 
@@ -52,12 +65,23 @@ std::optional<std::string> find_route_clash(const route_list& routes,
 std::optional<std::string> add_application_routes(route_list& routes, gateway& services,
                                                   gateway_hooks& hooks) {
   for (const auto& declared : nodes::installed_application().routes) {
+    const auto& options = declared->options;
+    auto* queue = options.queue.empty() ? nullptr : services.pools.find_queue(options.queue);
+    custom_route added{
+      declared->method,
+      declared->path,
+      options.name,
+      options.allow,
+      std::bind_front(call_route, std::ref(services), std::ref(hooks), std::cref(*declared), queue),
+      describe_route(*declared)};
+    if (!hooks.adopt_route(added))
+      continue;
     if (auto clash = find_route_clash(routes, *declared))
       return clash;
-    routes.add(
-      {declared->method, declared->path, declared->options.name, declared->options.allow,
-       std::bind_front(call_route, std::ref(services), std::ref(hooks), std::cref(*declared)),
-       describe_route(*declared)});
+    if (!options.queue.empty() && !queue)
+      return fmt::format(R"(The route "{} {}" names the queue "{}", which does not exist.)",
+                         added.method, added.path, options.queue);
+    routes.add(std::move(added));
   }
   return std::nullopt;
 }

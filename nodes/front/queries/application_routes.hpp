@@ -13,7 +13,7 @@ namespace touchline::front {
 std::optional<std::string> find_route_clash(const route_list& routes,
                                             const touchline::detail::route_definition& added);
 
-/// Adds the installed application's routes, and returns the first clash.
+/// Adds the installed application's routes, and returns the first mistake.
 std::optional<std::string> add_application_routes(route_list& routes, gateway& services,
                                                   gateway_hooks& hooks);
 

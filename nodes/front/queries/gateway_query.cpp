@@ -50,12 +50,14 @@ tl::expected<std::string, problem> gateway_query::run() {
   const log_context traced{{}, request_.trace.traceparent()};
   auto reply = nodes::run_query(*request_.where.found->info, *request_.message, *this);
   request_.is_incomplete |= views_->is_incomplete();
-  return std::move(reply).map_error([this](const refusal& why) {
-    // The function may have handled that refusal and returned another one.
-    const bool is_same
-      = rejected_ && rejected_->code == why.code && rejected_->detail.text() == why.text.text();
-    return is_same ? *rejected_ : problem_of(why);
-  });
+  return std::move(reply).map_error([this](const refusal& why) { return problem_for(why); });
+}
+
+problem gateway_query::problem_for(const refusal& why) const {
+  // The function may have handled that refusal and returned another one.
+  const bool is_same
+    = rejected_ && rejected_->code == why.code && rejected_->detail.text() == why.text.text();
+  return is_same ? *rejected_ : problem_of(why);
 }
 
 tl::unexpected<refusal> gateway_query::reject(const problem& why) {

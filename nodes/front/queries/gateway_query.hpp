@@ -27,6 +27,9 @@ public:
   origin caller() const override { return request_.sender(); }
   int64_t now_ms() const override { return services_.time.now_ms(); }
   std::stop_token stop() const override { return stop_.get_token(); }
+  tl::unexpected<refusal> reject(const problem& why) override;
+  entity_access* entities() override { return &services_.access; }
+  const signing_key* key() const override { return &services_.key; }
 
   /// For `timed_call::stop`.
   const std::stop_source& stop_source() const noexcept { return stop_; }
@@ -37,8 +40,8 @@ public:
   /// Its HTTP request is empty if a program has sent the query.
   exchange& request() const noexcept { return request_; }
 
-  /// Return this to refuse the query with a `field`, or with a status other than its code's.
-  tl::unexpected<refusal> reject(const problem& why);
+  /// The problem for a refusal that the function has returned, with what it passed to `reject`.
+  problem problem_for(const refusal& why) const;
 
 protected:
   tl::expected<void, refusal> ask_entity(uint32_t number, const google::protobuf::Message& read,

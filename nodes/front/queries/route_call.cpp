@@ -41,6 +41,14 @@ public:
     services_.queries.post_timed(declared_.options.pool, std::move(call), x_->request.share);
   }
 
+  /// Runs the route's function without a time limit.
+  void post_to(job_queue& queue) {
+    const auto current = std::make_shared<gateway_query>(services_, hooks_, *x_);
+    if (!queue.post([self = shared_from_this(), current] { self->run(current)(); },
+                    x_->request.share))
+      x_->refuse(wrong(OVERLOADED, server_busy()));
+  }
+
 private:
   timed_call::delivery run(const std::shared_ptr<gateway_query>& current) {
     const log_context traced{{}, x_->trace.traceparent()};
@@ -85,13 +93,13 @@ private:
     return chunk;
   }
 
-  tl::expected<http_response, problem> make_response(query_context& current) {
+  tl::expected<http_response, problem> make_response(gateway_query& current) {
     const auto request = take_route_request(declared_.options, *x_);
     if (!request)
       return tl::unexpected{request.error()};
     auto made = guarded([&] { return declared_.run(*request, current); });
     if (!made)
-      return tl::unexpected{problem_of(made.error())};
+      return tl::unexpected{current.problem_for(made.error())};
     auto out = to_http_response(declared_.options, *x_, *made);
     if (!out)
       return tl::unexpected{problem_of(failure(out.error()))};
@@ -100,7 +108,7 @@ private:
       // The first chunk is made before the head is sent, so that its refusal gets a status.
       auto first = next_chunk(current);
       if (!first)
-        return tl::unexpected{problem_of(first.error())};
+        return tl::unexpected{current.problem_for(first.error())};
       first->bytes.insert(0, made->body);
       out->stream = [self = shared_from_this(),
                      chunk = std::move(*first)](std::shared_ptr<response_stream> opened) {
@@ -180,8 +188,10 @@ private:
 } // namespace
 
 void call_route(gateway& services, gateway_hooks& hooks,
-                const touchline::detail::route_definition& declared, const shared_exchange& x) {
-  std::make_shared<route_call>(services, hooks, declared, x)->post();
+                const touchline::detail::route_definition& declared, job_queue* queue,
+                const shared_exchange& x) {
+  const auto call = std::make_shared<route_call>(services, hooks, declared, x);
+  queue ? call->post_to(*queue) : call->post();
 }
 
 } // namespace touchline::front

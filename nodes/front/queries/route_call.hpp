@@ -7,8 +7,10 @@
 
 namespace touchline::front {
 
-/// Responds to an exchange whose caller has the route's permission. Does not block.
+/// Responds to an exchange whose caller has the route's permission. `queue` is the one that its
+/// options name, or null. Does not block.
 void call_route(gateway& services, gateway_hooks& hooks,
-                const touchline::detail::route_definition& declared, const shared_exchange& x);
+                const touchline::detail::route_definition& declared, job_queue* queue,
+                const shared_exchange& x);
 
 } // namespace touchline::front

@@ -1,6 +1,7 @@
 #include "nodes/front/queries/route_messages.hpp"
 
 #include "messages/runtime/text.hpp"
+#include "nodes/front/http/network_list.hpp"
 #include "nodes/front/http/packed_text.hpp"
 #include "text/percent_encoding.hpp"
 
@@ -27,6 +28,8 @@ std::string usual_spelling(std::string name) {
     const auto x = static_cast<unsigned char>(name[i]);
     name[i] = static_cast<char>(i == 0 || name[i - 1] == '-' ? std::toupper(x) : std::tolower(x));
   }
+  if (name == "Www-Authenticate")
+    return "WWW-Authenticate";
   return name == "Etag" ? "ETag" : name;
 }
 
@@ -54,25 +57,33 @@ std::optional<problem> check_request_type(const std::string& wanted, const http_
                  "The body has the wrong media type. Send it as " + wanted + '.', "Content-Type"};
 }
 
+bool is_declared_parameter(const route_options& options, const std::string& name) {
+  return options.parameters.contains(name)
+         || std::ranges::any_of(options.api.parameters, [&name](const route_parameter& x) {
+              return x.name == name && x.in == std::string_view{"query"};
+            });
+}
+
 } // namespace
 
 tl::expected<route_request, problem> take_route_request(const route_options& options, exchange& x) {
-  auto query = query_parameters(x.request.query);
+  auto query = query_parameters(options.parses_query ? std::string_view{x.request.query}
+                                                     : std::string_view{});
   constexpr unsigned bad_request = 400;
-  if (!query || x.path.malformed)
+  if (!query || (options.parses_query && x.path.malformed))
     return tl::unexpected{
       problem{bad_request, INVALID_ARGUMENT,
               "The URL is not valid. Check its percent-encoding, and use at most "
                 + std::to_string(max_query_parameters) + " parameters."}};
   if (auto why = check_request_type(options.request_type, x.request))
     return tl::unexpected{std::move(*why)};
-  route_request out{origin_of(x),
-                    {x.path.fields.begin(), x.path.fields.end()},
-                    x.request.headers,
-                    std::move(x.request.body)};
+  route_request out{origin_of(x),      {x.path.fields.begin(), x.path.fields.end()},
+                    x.request.headers, std::move(x.request.body),
+                    x.request.method,  x.request.query,
+                    x.request.peer,    own_network(x.request.peer)};
   for (auto& [name, value] : *query) {
     if (!x.path.field(name).empty()
-        || (!options.description.empty() && !options.parameters.contains(name)))
+        || (!options.description.empty() && !is_declared_parameter(options, name)))
       return tl::unexpected{wrong(
         INVALID_ARGUMENT, "This route has no query parameter " + excerpt(name) + ". Remove it.",
         excerpt(name))};
@@ -95,8 +106,11 @@ tl::expected<http_response, std::string> to_http_response(const route_options& o
 
   http_response out;
   out.status = made.status;
-  out.set("Content-Type", options.content_type);
-  out.set("Cache-Control", options.allow == permission::anyone ? "no-cache" : "private, no-cache");
+  if (made.has_defaults) {
+    out.set("Content-Type", options.content_type);
+    out.set("Cache-Control",
+            options.allow == permission::anyone ? "no-cache" : "private, no-cache");
+  }
   if (!made.file_name.empty())
     out.set("Content-Disposition", attachment_named(made.file_name));
   for (const auto& [name, value] : made.headers) {
@@ -111,9 +125,10 @@ tl::expected<http_response, std::string> to_http_response(const route_options& o
   if (made.stream)
     return out;
 
-  out.is_large = made.body.size() > max_packed_route_bytes;
-  if (out.is_large || out.status != ok || x.request.method == "POST" || !out.header("ETag").empty()
-      || !out.header("Content-Encoding").empty()) {
+  out.is_large = made.has_defaults && made.body.size() > max_packed_route_bytes;
+  const bool is_read = x.request.method == "GET" || x.request.method == "HEAD";
+  if (!made.has_defaults || out.is_large || out.status != ok || !is_read
+      || !out.header("ETag").empty() || !out.header("Content-Encoding").empty()) {
     out.body = std::move(made.body);
     return out;
   }
@@ -121,6 +136,13 @@ tl::expected<http_response, std::string> to_http_response(const route_options& o
   for (const auto& [name, value] : out.headers)
     packed.set(name, name == "Vary" ? value + ", Accept-Encoding" : value);
   return packed;
+}
+
+route_response to_route_response(http_response made) {
+  return {.body = std::move(made.body),
+          .status = made.status,
+          .headers = {made.headers.begin(), made.headers.end()},
+          .has_defaults = false};
 }
 
 } // namespace touchline::front

@@ -17,4 +17,7 @@ tl::expected<route_request, problem> take_route_request(const route_options& opt
 tl::expected<http_response, std::string> to_http_response(const route_options& options,
                                                           const exchange& x, route_response& made);
 
+/// The other way round, for a response without a stream. It is sent with the same headers.
+route_response to_route_response(http_response made);
+
 } // namespace touchline::front

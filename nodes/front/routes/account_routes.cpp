@@ -6,14 +6,16 @@
 #include "nodes/front/accounts/account_list.hpp"
 #include "nodes/front/accounts/credentials.hpp"
 #include "nodes/front/api/gateway_extension.hpp"
-#include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/http/json_response.hpp"
+#include "text/json_schema.hpp"
 
 #include <spdlog/spdlog.h>
 
 namespace touchline::front {
 
 namespace json_schema {
+
+using namespace touchline::json_schema;
 
 namespace {
 

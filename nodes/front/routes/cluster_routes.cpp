@@ -1,12 +1,14 @@
 // Routes with which operators inspect the cluster.
 #include "nodes/front/routes/built_in_routes.hpp"
 
-#include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/operations/cluster_resource.hpp"
+#include "text/json_schema.hpp"
 
 namespace touchline::front {
 
 namespace json_schema {
+
+using namespace touchline::json_schema;
 
 namespace {
 

@@ -4,12 +4,14 @@
 #include "actors/runtime/entities/entity.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/account_name.hpp"
-#include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/operations/flow_resource.hpp"
+#include "text/json_schema.hpp"
 
 namespace touchline::front {
 
 namespace json_schema {
+
+using namespace touchline::json_schema;
 
 namespace {
 

@@ -8,10 +8,10 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/front/accounts/credentials.hpp"
 #include "nodes/front/accounts/email_directory.hpp"
-#include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/dispatch/password_messages.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/json_response.hpp"
+#include "text/json_schema.hpp"
 #include "touchline/signing.hpp"
 
 #include <spdlog/spdlog.h>

@@ -92,13 +92,15 @@ private:
 
   static tl::expected<cluster::TailRecord, problem> record_of(nodes::feed_records& records,
                                                               const nodes::feed_entry& entry) {
-    return records.take(entry).map_error(problem_of).map([&entry](std::string bytes) {
-      cluster::TailRecord stored;
-      stored.set_address(entry.address);
-      stored.set_position(entry.position);
-      stored.set_record(std::move(bytes));
-      return stored;
-    });
+    return records.take(entry)
+      .map_error([](const refusal& why) { return problem_of(why); })
+      .map([&entry](std::string bytes) {
+        cluster::TailRecord stored;
+        stored.set_address(entry.address);
+        stored.set_position(entry.position);
+        stored.set_record(std::move(bytes));
+        return stored;
+      });
   }
 
   selection change_of(nodes::feed_records& records, const nodes::feed_entry& entry,

@@ -4,11 +4,11 @@
 #include "actors/runtime/subscriptions/subscription_list.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/account_name.hpp"
-#include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/api/message_body.hpp"
 #include "nodes/front/events/event_request.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/subscriptions/feed_scan.hpp"
+#include "text/json_schema.hpp"
 #include "text/percent_encoding.hpp"
 
 #include <fmt/format.h>
@@ -223,7 +223,7 @@ tl::expected<subscription_move, problem> read_move(gateway& services, const exch
   // The collector may not have reached all loaded records yet.
   return nodes::update_feed(services.access, *services.client_for({}), query.tenant)
     .map([](const FeedExtended& reply) { return subscription_move{.history_end = reply.length()}; })
-    .map_error(problem_of);
+    .map_error([](const refusal& why) { return problem_of(why); });
 }
 
 tl::expected<nodes::event_filter, problem> filter_of(const Subscription& subscription) {

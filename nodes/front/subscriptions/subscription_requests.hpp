@@ -46,7 +46,9 @@ tl::expected<nlohmann::json, problem> read_json_object(
 /// Sends a message for the caller, and waits for its reply.
 template <class Reply, class Message>
 tl::expected<Reply, problem> ask_for(gateway& services, const exchange& x, Message message) {
-  return services.client_for(x.sender())->ask(std::move(message)).map_error(problem_of);
+  return services.client_for(x.sender())->ask(std::move(message)).map_error([](const refusal& why) {
+    return problem_of(why);
+  });
 }
 
 tl::expected<nodes::feed_end, problem> feed_end_of(gateway& services, const std::string& feed);

@@ -1,11 +1,11 @@
 #include "nodes/front/subscriptions/subscription_routes.hpp"
 
-#include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/dispatch/authorization.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/json_response.hpp"
 #include "nodes/front/subscriptions/subscription_events.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
+#include "text/json_schema.hpp"
 
 #include <fmt/format.h>
 
@@ -14,6 +14,8 @@
 namespace touchline::front {
 
 namespace json_schema {
+
+using namespace touchline::json_schema;
 
 namespace {
 

@@ -1,7 +1,7 @@
 #include "nodes/front/webhooks/webhook_chat.hpp"
 
-#include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/subscriptions/chat_message.hpp"
+#include "text/json_schema.hpp"
 
 #include <utility>
 

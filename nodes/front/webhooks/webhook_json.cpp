@@ -1,8 +1,8 @@
 #include "nodes/front/webhooks/webhook_json.hpp"
 
-#include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/webhooks/webhook_chat.hpp"
 #include "nodes/front/webhooks/webhook_connection.hpp"
+#include "text/json_schema.hpp"
 
 #include <array>
 #include <utility>
@@ -59,6 +59,8 @@ nlohmann::json delivery_json(const WebhookDelivery& delivery) {
 }
 
 namespace json_schema {
+
+using namespace touchline::json_schema;
 
 namespace {
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "nodes/front/subscriptions/subscription_requests.hpp"
+#include "text/json_schema.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -16,6 +17,8 @@ nlohmann::json webhook_json(const std::string& tenant, const Subscription& subsc
 nlohmann::json delivery_json(const WebhookDelivery& delivery);
 
 namespace json_schema {
+
+using namespace touchline::json_schema;
 
 /// `webhook_json`, with the optional fields `secret` and `deliveries`.
 named_schema webhook_schema();

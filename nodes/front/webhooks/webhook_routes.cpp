@@ -5,13 +5,13 @@
 #include "nodes/access/node_request.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/map_revisions.hpp"
-#include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/json_response.hpp"
 #include "nodes/front/webhooks/webhook_chat.hpp"
 #include "nodes/front/webhooks/webhook_connection.hpp"
 #include "nodes/front/webhooks/webhook_json.hpp"
 #include "nodes/front/webhooks/webhook_signature.hpp"
+#include "text/json_schema.hpp"
 
 #include <utility>
 

@@ -1,8 +1,9 @@
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/direct_json.hpp"
-#include "nodes/front/http/common_phrases.hpp"
 #include "server/history/queries/history_queries.hpp"
+#include "server/history/queries/history_services.hpp"
+#include "touchline/http_problem.hpp"
 
 #include <map>
 
@@ -50,7 +51,7 @@ query_result<ChangesGet> list_changes(const ChangesGet& asked, const league_quer
     return query.invalid("season", *why);
   if (const auto written = query.access.wait_for_all(); !written)
     return tl::unexpected{written.error()};
-  auto& reader = query.services.histories.history;
+  auto& reader = query.services.get<history_services>().history;
   const auto found = reader.read({.season = asked.season(),
                                   .desks_of = {asked.league()},
                                   .tenants = {std::string{pyramid_of(asked.league())}},
@@ -58,7 +59,7 @@ query_result<ChangesGet> list_changes(const ChangesGet& asked, const league_quer
                                   .limit = max_league_changes,
                                   .is_wanted_group = has_released_kind});
   if (!found)
-    return refuse(UNAVAILABLE, front::records_unavailable());
+    return refuse(UNAVAILABLE, records_unavailable());
   LeagueChanges out;
   out.set_complete(true);
   for (const auto& x : found->entries)

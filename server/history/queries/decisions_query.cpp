@@ -4,8 +4,9 @@
 #include "messages/league/matches/calendars.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/matches/match_desk.hpp"
-#include "nodes/front/http/common_phrases.hpp"
 #include "server/history/queries/history_queries.hpp"
+#include "server/history/queries/history_services.hpp"
+#include "touchline/http_problem.hpp"
 
 #include <algorithm>
 
@@ -104,7 +105,7 @@ query_result<HistoryGet> list_decisions(const HistoryGet& asked, const league_qu
   if (const auto written = query.access.wait_for(address); !written)
     return tl::unexpected{written.error()};
   const size_t limit = asked.has_limit() ? asked.limit() : max_history_entries;
-  const auto page = query.services.histories.history.read(
+  const auto page = query.services.get<history_services>().history.read(
     {.season = asked.season(),
      .seasons_of = {asked.league()},
      .before_position = asked.has_after() ? asked.after() : asked.before(),
@@ -112,7 +113,7 @@ query_result<HistoryGet> list_decisions(const HistoryGet& asked, const league_qu
      .is_wanted = [](const history_entry& x) { return decision_of(x) != 0; },
      .with_former_goals = true});
   if (!page)
-    return refuse(UNAVAILABLE, front::records_unavailable());
+    return refuse(UNAVAILABLE, records_unavailable());
   History out;
   for (const auto& entry : page->entries)
     describe_decision(entry, *out.add_entries());

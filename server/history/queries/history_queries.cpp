@@ -2,8 +2,8 @@
 
 #include "messages/league/administration/history.hpp"
 #include "server/history/league_history.hpp"
+#include "server/history/queries/history_services.hpp"
 #include "server/history/queries/secretary_history.hpp"
-#include "server/shared/gateway/route_groups.hpp"
 #include "server/shared/structure/league_structure.hpp"
 
 namespace touchline::server {
@@ -16,7 +16,7 @@ query_result<HistoryRequest> list_league_history(const HistoryRequest& asked,
     return tl::unexpected{written.error()};
   return read_joined_structure(query.current.views(), asked.pyramid())
     .and_then([&](const auto& found) {
-      auto& reader = query.services.histories.history;
+      auto& reader = query.services.get<history_services>().history;
       return sees_all(query.who, asked.pyramid())
                ? read_league_history(reader, found.league, asked)
                : read_secretary_history(reader, found.league, asked, query.who);

@@ -17,6 +17,9 @@ query_result<MinutesGet> list_minutes(const MinutesGet& asked, const league_quer
 query_result<HistoryGet> list_decisions(const HistoryGet& asked, const league_query& query);
 query_result<ChangesGet> list_changes(const ChangesGet& asked, const league_query& query);
 
+/// Registers them, and the history of a whole league with the commands that undo it.
+void add_history_queries(application& app);
+
 /// Refuses a query in which an optional number is given as 0.
 tl::expected<void, refusal> check_positive_numbers(const google::protobuf::Message& asked,
                                                    const league_query& query);

@@ -1,33 +1,35 @@
 #include "server/history/queries/history_services.hpp"
 
-#include "nodes/records/stream_ends.hpp"
-#include "nodes/telemetry/shown_metrics.hpp"
 #include "server/shared/reads/known_seasons.hpp"
 #include "server/shared/reads/undescribed_divisions.hpp"
 
-#include <algorithm>
+#include <map>
 #include <set>
 
 namespace touchline::server {
 
-history_services::history_services(nodes::league_access& access, front::query_pools& pools)
-  : history{access.store()},
-    minutes{access.store(), max_minutes_cache_bytes},
-    access_{access},
-    history_jobs_{pools.queue_of(history_pool.name)} {
+history_services::history_services(league_services& services)
+  : history{services.base.access.store()},
+    minutes{services.base.access.store(), max_minutes_cache_bytes},
+    access_{services.base.access},
+    history_jobs_{services.base.queries.queue_of(history_pool.name)} {
   history_jobs_.post([this] { find_old_leagues(); });
 }
 
 void history_services::find_old_leagues() {
-  constexpr std::string_view kind = "team-manager/";
-  auto found = nodes::stream_ends(access_.store(), kind);
+  const std::string kind = "team-manager/";
+  const auto stored = access_.stored();
+  const auto found = stored.addresses(kind);
   if (!found)
     return;
-  std::ranges::stable_sort(*found, {}, &nodes::stream_end::position);
+  std::multimap<uint64_t, std::string> by_records;
+  for (const auto& address : *found)
+    if (const auto records = stored.last_position(address).value_or(0);
+        records >= min_preloaded_records)
+      by_records.emplace(records, address.substr(kind.size()));
   std::vector<std::string> pyramids;
-  for (const auto& x : *found)
-    if (x.position >= min_preloaded_records)
-      pyramids.push_back(x.address.substr(kind.size()));
+  for (auto& [records, pyramid] : by_records)
+    pyramids.push_back(std::move(pyramid));
   preload(std::move(pyramids));
 }
 
@@ -45,7 +47,7 @@ void history_services::preload(std::vector<std::string> pyramids) {
   // The newest season may have no results yet, and the one before it is then still in use.
   std::set<std::string> seasons;
   for (const auto& key : query.seasons_of)
-    if (const auto newest = newest_seasons_of(access_.store(), key, 2))
+    if (const auto newest = newest_seasons_of(access_.stored(), key, 2))
       seasons.insert(newest->begin(), newest->end());
   query.desks_of = query.seasons_of;
   for (int i = 0; i < 2 && !seasons.empty(); ++i) {
@@ -54,15 +56,6 @@ void history_services::preload(std::vector<std::string> pyramids) {
       return;
   }
   history_jobs_.post([this, rest = std::move(pyramids)]() mutable { preload(std::move(rest)); });
-}
-
-void history_services::show_metrics(caf::actor_system& system) const {
-  nodes::show_gauge(system, "front-history-cache-bytes",
-                    "Estimated memory of the cached histories and minutes.",
-                    history.cache().cached_bytes() + minutes.cache().cached_bytes());
-  nodes::show_total(system, "front-history-records-read",
-                    "Records that were read to bring histories and minutes up to date.",
-                    history.cache().records_read() + minutes.cache().records_read());
 }
 
 } // namespace touchline::server

@@ -1,9 +1,8 @@
 // The gateway's readers of histories and minutes, each with its own cache and thread.
 #pragma once
 
-#include "nodes/access/league_access.hpp"
-#include "nodes/front/queries/query_pools.hpp"
 #include "server/history/history_reader.hpp"
+#include "server/shared/gateway/league_services.hpp"
 #include "touchline/application.hpp"
 
 #include <cstddef>
@@ -31,9 +30,7 @@ inline constexpr query_pool minutes_pool{"minutes", 1, max_waiting_minute_reads,
 class history_services {
 public:
   /// Starts to read the oldest leagues in the background, until the cache is half full.
-  history_services(nodes::league_access& access, front::query_pools& pools);
-
-  void show_metrics(caf::actor_system& system) const;
+  explicit history_services(league_services& services);
 
   /// Only jobs of `history_pool` may use it.
   history_reader history;
@@ -45,7 +42,7 @@ private:
   void find_old_leagues();
   void preload(std::vector<std::string> pyramids);
 
-  nodes::league_access& access_;
+  entity_access& access_;
   front::job_queue& history_jobs_;
 };
 

@@ -5,11 +5,13 @@
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/access/written_records.hpp"
-#include "nodes/front/http/common_phrases.hpp"
+#include "nodes/front/subscriptions/chat_message.hpp"
 #include "server/history/history_text.hpp"
 #include "server/history/public_news.hpp"
+#include "server/history/queries/history_services.hpp"
 #include "server/shared/formats/email_language.hpp"
 #include "server/shared/reads/optional_reads.hpp"
+#include "touchline/http_problem.hpp"
 
 #include <algorithm>
 #include <future>
@@ -32,28 +34,28 @@ public:
       language_{std::move(language)},
       club_key_{std::move(club_key)} {}
 
-  std::optional<front::problem> check() override {
+  std::optional<http_problem> check() override {
     if (pyramid_.empty())
-      return front::wrong(INVALID_ARGUMENT,
-                          "A chat belongs to one league. Set the parameter tenant.", "tenant");
+      return problem_of(INVALID_ARGUMENT, "A chat belongs to one league. Set the parameter tenant.",
+                        "tenant");
     if (words().tag != language_)
-      return front::wrong(INVALID_ARGUMENT,
-                          "There is no translation for \"" + excerpt(language_)
-                            + "\". Use a two-letter tag, such as en or de.",
-                          "chat");
+      return problem_of(INVALID_ARGUMENT,
+                        "There is no translation for \"" + excerpt(language_)
+                          + "\". Use a two-letter tag, such as en or de.",
+                        "chat");
     if (club().club() == club_key_)
       return std::nullopt;
     if (const auto& failure = reads_.failure())
-      return front::problem_of(*failure);
-    return front::wrong(INVALID_ARGUMENT,
-                        phrase("chat.unknown-club",
-                               "This league has no club \"{club}\". Choose another.",
-                               {{"club", excerpt(club_key_)}}),
-                        "chat");
+      return problem_of(*failure);
+    return problem_of(INVALID_ARGUMENT,
+                      phrase("chat.unknown-club",
+                             "This league has no club \"{club}\". Choose another.",
+                             {{"club", excerpt(club_key_)}}),
+                      "chat");
   }
 
-  tl::expected<std::vector<std::string>, front::problem> sentences(const std::string& address,
-                                                                   uint64_t position) override {
+  tl::expected<std::vector<std::string>, http_problem> sentences(const std::string& address,
+                                                                 uint64_t position) override {
     std::vector<std::string> out;
     if (!address.starts_with("fixture-manager/"))
       return out;
@@ -68,7 +70,7 @@ public:
         phrase("chat.sentence", "{competition}: {news}",
                {{"competition", competition_name(rules.competition, season)}, {"news", x}})));
     if (!news || reads_.failure())
-      return tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())};
+      return tl::unexpected{problem_of(UNAVAILABLE, records_unavailable())};
     return out;
   }
 
@@ -111,12 +113,13 @@ private:
       return club_key_.empty()
              || std::ranges::count(teams, team_id(pyramid_, rules.competition, team)) > 0;
     };
-    const auto read
-      = [&] { return public_news(services_.histories.minutes, season, position, rules, wants); };
+    const auto read = [&] {
+      return public_news(services_.get<history_services>().minutes, season, position, rules, wants);
+    };
     const auto done = std::make_shared<std::promise<optional_news>>();
     auto result = done->get_future();
     services_.base.queries.post(minutes_pool.name,
-                                [&read, done](const std::optional<front::problem>& refused) {
+                                [&read, done](const std::optional<http_problem>& refused) {
                                   done->set_value(refused ? std::nullopt : read());
                                 });
     return result.get();

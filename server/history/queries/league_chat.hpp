@@ -1,7 +1,7 @@
 // The league's sentences for a webhook that posts to a chat group.
 #pragma once
 
-#include "nodes/front/subscriptions/chat_message.hpp"
+#include "server/shared/gateway/gateway_fwd.hpp"
 #include "server/shared/gateway/league_services.hpp"
 
 #include <memory>

@@ -1,9 +1,10 @@
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
-#include "nodes/front/http/common_phrases.hpp"
 #include "server/history/minute_book.hpp"
 #include "server/history/queries/history_queries.hpp"
+#include "server/history/queries/history_services.hpp"
 #include "server/shared/reads/known_seasons.hpp"
+#include "touchline/http_problem.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -56,20 +57,20 @@ query_result<MinutesGet> list_minutes(const MinutesGet& asked, const league_quer
   const auto address = "fixture-manager/" + asked.league() + '/' + asked.season();
   if (const auto written = query.access.wait_for(address); !written)
     return tl::unexpected{written.error()};
-  auto& reader = query.services.histories.minutes;
+  auto& reader = query.services.get<history_services>().minutes;
   const auto exists = has_season(reader.store(), address);
   if (exists && !*exists)
     return refuse(NOT_FOUND,
                   phrase("route.season-not-found", "{division, division} has no {season} season.",
                          {{"division", asked.league()}, {"season", asked.season()}}));
   if (!exists)
-    return refuse(UNAVAILABLE, front::records_unavailable());
+    return refuse(UNAVAILABLE, records_unavailable());
   auto page = read_minutes(reader, address, *wanted);
   const std::string pyramid{pyramid_of(asked.league())};
   const auto rules = query.services.published.wait_for_league(pyramid);
   const bool is_filtered = !sees_all(query.who, pyramid);
   if (!page || (is_filtered && !rules.knows_struck))
-    return refuse(UNAVAILABLE, front::records_unavailable());
+    return refuse(UNAVAILABLE, records_unavailable());
   Minutes out;
   out.set_league(asked.league());
   out.set_season(asked.season());

@@ -1,19 +1,21 @@
-// The route that imports a season from a file.
+#include "server/imports/requests/import_routes.hpp"
+
 #include "messages/league/pyramid.hpp"
 #include "server/quotas/quota_demand.hpp"
-#include "server/shared/gateway/route_groups.hpp"
 
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/runtime/permissions.hpp"
-#include "nodes/front/api/json_schema.hpp"
 #include "server/imports/import_options.hpp"
 #include "server/imports/requests/season_import.hpp"
+#include "server/quotas/write_gate.hpp"
+#include "server/shared/gateway/league_route.hpp"
+#include "text/json_schema.hpp"
 
 namespace touchline::server {
 
 namespace schemas {
 
-using namespace front::json_schema;
+using namespace json_schema;
 
 namespace {
 
@@ -260,15 +262,15 @@ std::optional<refusal> check_import_quotas(write_gate& writes, const Grant& who,
   return std::nullopt;
 }
 
-front::http_response serve_import(league_services& services, const front::exchange& x) {
-  return run_import(
-    services.base.access, x.request, x.sender(),
-    std::bind_front(check_may_generate, std::ref(services.writes), std::cref(*x.holder)),
-    std::bind_front(check_import_quotas, std::ref(services.writes), std::cref(*x.holder)));
+route_response serve_import(const route_request& request, const league_query& query) {
+  auto& writes = query.services.get<write_gate>();
+  return run_import(query.services.base.access, request, query.current.caller(),
+                    std::bind_front(check_may_generate, std::ref(writes), std::cref(query.who)),
+                    std::bind_front(check_import_quotas, std::ref(writes), std::cref(query.who)));
 }
 
-std::vector<front::route_parameter> import_route_parameters() {
-  std::vector<front::route_parameter> out{
+std::vector<route_parameter> import_route_parameters() {
+  std::vector<route_parameter> out{
     {"file", "query", "The name of the file, such as 2022-23/en.1.json"},
     {"name", "query", "The name of the division and season. By default they come from the file."},
     {"rules", "query",
@@ -292,16 +294,19 @@ std::vector<front::route_parameter> import_route_parameters() {
 
 } // namespace
 
-void add_import_routes(front::route_list& routes, league_services& services) {
-  routes.add(
-    {"POST", "/v1/imports", "season.import", permission::signed_in,
-     front::on_queue(services.imports, std::bind_front(serve_import, std::ref(services))),
-     front::route_description{
-       .summary = "Import or update a season from a football.json, CSV, XLSX or Football.TXT file",
-       .parameters = import_route_parameters(),
-       .request = {"Season", schemas::season_schema()},
-       .other_request_type = "text/csv",
-       .response = {"Import", schemas::import_schema()}}});
+void add_import_routes(application& app) {
+  add_league_route(
+    app, "POST /v1/imports", serve_import,
+    {.name = "season.import",
+     .allow = permission::signed_in,
+     .content_type = json_media_type,
+     .description
+     = "Import or update a season from a football.json, CSV, XLSX or Football.TXT file",
+     .queue = import_queue,
+     .api = {.parameters = import_route_parameters(),
+             .request = {"Season", schemas::season_schema().dump()},
+             .other_request_type = "text/csv",
+             .response = {"Import", schemas::import_schema().dump()}}});
 }
 
 } // namespace touchline::server

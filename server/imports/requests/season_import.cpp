@@ -19,9 +19,8 @@ namespace {
 
 using nlohmann::json;
 
-std::optional<front::problem> read_import_parameter(const std::string& name,
-                                                    const std::string& value,
-                                                    import_parameters& into) {
+std::optional<http_problem> read_import_parameter(const std::string& name, const std::string& value,
+                                                  import_parameters& into) {
   auto& choice = into.request.choice;
   const std::map<std::string, std::string*> texts{{"file", &into.request.file_name},
                                                   {"name", &choice.reading.name},
@@ -43,17 +42,17 @@ std::optional<front::problem> read_import_parameter(const std::string& name,
       known.append(x.first).append(", ");
     for (const auto& x : import_options())
       known.append(to_string(x.about)).append(", ");
-    return front::wrong(INVALID_ARGUMENT,
-                        "Unknown parameter " + excerpt(name) + ". The parameters are " + known
-                          + "and team.",
-                        excerpt(name));
+    return problem_of(INVALID_ARGUMENT,
+                      "Unknown parameter " + excerpt(name) + ". The parameters are " + known
+                        + "and team.",
+                      excerpt(name));
   }
   // Each side of SUBJECT=VALUE is a name, and one of them may be empty.
   for (const auto part : texts.contains(name) || value.empty()
                            ? std::vector{std::string_view{value}}
                            : league::pieces_of(value, "="))
     if (auto why = check_name("The parameter " + name, part))
-      return front::wrong(INVALID_ARGUMENT, *why, name);
+      return problem_of(INVALID_ARGUMENT, *why, name);
   std::optional<std::string> must;
   if (name == "grid" && value != "json" && value != "csv")
     must = "must be json or csv";
@@ -66,7 +65,7 @@ std::optional<front::problem> read_import_parameter(const std::string& name,
   else
     must = about ? add_option_value(*about, value, choice) : add_team_answer(value, choice);
   if (must)
-    return front::wrong(INVALID_ARGUMENT, "The parameter " + name + ' ' + *must + '.', name);
+    return problem_of(INVALID_ARGUMENT, "The parameter " + name + ' ' + *must + '.', name);
   return std::nullopt;
 }
 
@@ -90,32 +89,29 @@ std::string import_body(const json& body) {
   return body.dump(-1, ' ', false, json::error_handler_t::replace);
 }
 
-front::http_response report_response(const json& body, const season_update& first) {
-  front::http_response out;
-  out.body = import_body(body);
-  out.set("Content-Type", "application/json");
-  out.set("Link", '<' + path_of(first) + "/fixtures>; rel=\"related\"");
-  out.set("Cache-Control", "no-store");
+route_response report_response(const json& body, const season_update& first) {
+  auto out = json_response(import_body(body));
+  out.headers["Link"] = '<' + path_of(first) + "/fixtures>; rel=\"related\"";
   return out;
 }
 
-front::http_response undo_response(season_importer& importer, const import_parameters& asked,
-                                   bool has_body) {
+route_response undo_response(season_importer& importer, const import_parameters& asked,
+                             bool has_body) {
   season_update undone;
   undone.league = asked.request.choice.league;
   undone.season = asked.request.choice.season;
   if (has_body || asked.is_preview || check_key("", undone.league) || check_key("", undone.season))
-    return front::response_of(front::wrong(
+    return problem_response(problem_of(
       INVALID_ARGUMENT,
       "To undo an import, give the keys of its division and season, and send no file or preview "
       "parameter. For example: ?undo=newest&into=sunday.1&season=2026-27.",
       "undo"));
   if (const auto why = asked.request.check_permission(undone.league, undone.season))
-    return front::response_of(front::problem_of(*why));
+    return problem_response(problem_of(*why));
   auto report
     = importer.undo(undone.league, undone.season, asked.undo == "newest" ? "" : asked.undo);
   if (!report)
-    return front::response_of(front::problem_of(report.error()));
+    return problem_response(problem_of(report.error()));
   undone.report = std::move(*report);
   auto body = json_of(undone, {});
   body.update({{"format", ""}, {"preview", false}, {"seasons", json::array()}});
@@ -123,10 +119,10 @@ front::http_response undo_response(season_importer& importer, const import_param
 }
 
 /// The job's refusal or first question, with the interpretation, so that the caller can change it.
-front::http_response obstacle_response(const import_job& job, bool with_grid) {
+route_response obstacle_response(const import_job& job, bool with_grid) {
   const auto& refused = job.refused();
-  auto what = refused ? front::wrong(refused->why.code, refused->why.text, refused->field)
-                      : front::wrong(CONFLICT, {});
+  auto what = refused ? problem_of(refused->why.code, refused->why.text, refused->field)
+                      : problem_of(CONFLICT, {});
   if (!refused || refused->is_question) {
     const auto first = questions_of(job, true).front();
     what.detail
@@ -135,7 +131,7 @@ front::http_response obstacle_response(const import_job& job, bool with_grid) {
                 {"hint", (first.hint.empty() ? "" : ' ' + first.hint)
                            + (refused ? "" : " Use preview=true to list all the questions.")}});
   }
-  auto out = front::response_of(what);
+  auto out = problem_response(what);
   auto body = json::parse(out.body);
   add_interpretation(job, body);
   if (with_grid)
@@ -153,16 +149,14 @@ front::http_response obstacle_response(const import_job& job, bool with_grid) {
 
 } // namespace
 
-tl::expected<import_parameters, front::problem> read_import_parameters(
-  const front::http_request& request) {
+tl::expected<import_parameters, http_problem> read_import_parameters(const route_request& request) {
   constexpr unsigned bad_request = 400;
   constexpr unsigned unsupported_media_type = 415;
   const auto parameters = query_parameters(request.query);
   if (!parameters)
-    return tl::unexpected{
-      front::problem{bad_request, INVALID_ARGUMENT,
-                     "The URL's query string cannot be decoded, or has more than "
-                       + std::to_string(max_query_parameters) + " parameters."}};
+    return tl::unexpected{http_problem{bad_request, INVALID_ARGUMENT,
+                                       "The URL's query string cannot be decoded, or has more than "
+                                         + std::to_string(max_query_parameters) + " parameters."}};
   import_parameters out;
   for (const auto& [name, value] : *parameters)
     if (auto why = read_import_parameter(name, value, out))
@@ -170,12 +164,12 @@ tl::expected<import_parameters, front::problem> read_import_parameters(
   out.is_preview = out.is_preview || !out.grid.empty();
   const auto type = request.header("content-type");
   if (out.undo.empty() && type.starts_with("multipart/"))
-    return tl::unexpected{front::problem{
+    return tl::unexpected{http_problem{
       unsupported_media_type, INVALID_ARGUMENT,
       "Send the file itself as the request body, not as a multipart form.", "Content-Type"}};
   if (out.undo.empty() && out.request.file_name.empty() && out.request.choice.reading.name.empty()
       && type.starts_with("text/csv"))
-    return tl::unexpected{front::wrong(
+    return tl::unexpected{problem_of(
       INVALID_ARGUMENT,
       "A CSV file does not name its division and season. Give them in the name parameter, "
       "such as ?name=English%20Premier%20League%202022/23.",
@@ -183,12 +177,11 @@ tl::expected<import_parameters, front::problem> read_import_parameters(
   return out;
 }
 
-front::http_response run_import(nodes::league_access& league, const front::http_request& request,
-                                origin by, import_permission check_permission,
-                                import_quota_check check_quotas) {
+route_response run_import(nodes::league_access& league, const route_request& request, origin by,
+                          import_permission check_permission, import_quota_check check_quotas) {
   auto asked = read_import_parameters(request);
   if (!asked)
-    return front::response_of(asked.error());
+    return problem_response(asked.error());
   asked->request.check_permission = std::move(check_permission);
   asked->request.check_quotas = std::move(check_quotas);
   asked->request.own_league = tenant_of_account(by.account);
@@ -202,11 +195,9 @@ front::http_response run_import(nodes::league_access& league, const front::http_
   job.review(league, importer);
   const auto with_grid = !asked->grid.empty() && !job.interpretation().grid().rows.empty();
   if (with_grid && asked->grid == "csv") {
-    front::http_response out;
-    out.body = grid_csv(job);
-    out.set("Content-Type", "text/csv; charset=utf-8");
-    out.set("Cache-Control", "no-store");
-    return out;
+    return {.body = grid_csv(job),
+            .headers = {{"Content-Type", "text/csv; charset=utf-8"}, {"Cache-Control", "no-store"}},
+            .has_defaults = false};
   }
   if (job.refused() || (job.has_questions() && !asked->is_preview))
     return obstacle_response(job, with_grid);
@@ -214,7 +205,7 @@ front::http_response run_import(nodes::league_access& league, const front::http_
   if (asked->is_preview)
     job.add_preview_clashes(league);
   else if (auto done = job.import(league, importer); !done)
-    return front::response_of(front::problem_of(done.error()));
+    return problem_response(problem_of(done.error()));
   auto seasons = json::array();
   for (const auto& x : job.seasons()) {
     seasons.push_back(json_of(x.plan, x.file));

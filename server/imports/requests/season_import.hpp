@@ -2,10 +2,13 @@
 #pragma once
 
 #include "messages/runtime/header.hpp"
-#include "nodes/access/league_access.hpp"
-#include "nodes/front/http/http_message.hpp"
-#include "nodes/front/http/problem.hpp"
 #include "server/imports/import_job.hpp"
+#include "touchline/http_problem.hpp"
+#include "touchline/route.hpp"
+
+namespace touchline::nodes {
+class league_access;
+} // namespace touchline::nodes
 
 namespace touchline::server {
 
@@ -19,13 +22,11 @@ struct import_parameters {
 };
 
 /// Reads everything of a request except its body.
-tl::expected<import_parameters, front::problem> read_import_parameters(
-  const front::http_request& request);
+tl::expected<import_parameters, http_problem> read_import_parameters(const route_request& request);
 
 /// Previews or imports the request's body, or undoes an import, and waits until the changes have
 /// reached every context. `by` is who imports it.
-front::http_response run_import(nodes::league_access& league, const front::http_request& request,
-                                origin by, import_permission check_permission,
-                                import_quota_check check_quotas);
+route_response run_import(nodes::league_access& league, const route_request& request, origin by,
+                          import_permission check_permission, import_quota_check check_quotas);
 
 } // namespace touchline::server

@@ -4,8 +4,8 @@
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "server/people/duplicates.hpp"
+#include "server/people/requests/people_routes.hpp"
 #include "server/shared/gateway/league_query.hpp"
-#include "server/shared/gateway/route_groups.hpp"
 
 #include <algorithm>
 

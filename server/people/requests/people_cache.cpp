@@ -4,6 +4,8 @@
 #include "actors/runtime/partitions/storage_refusal.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "nodes/access/connect_access.hpp"
+#include "nodes/front/dispatch/gateway.hpp"
+#include "nodes/front/views/change_times.hpp"
 #include "server/people/people_directory.hpp"
 #include "server/people/people_view.hpp"
 
@@ -31,7 +33,9 @@ storage::result<uint64_t> dead_letters_hash(const storage::store& from,
 
 } // namespace
 
-people_cache::people_cache(front::gateway& runtime) : runtime_{runtime} {
+people_cache::people_cache(front::gateway& runtime)
+  : runtime_{runtime},
+    changes_{std::make_shared<front::change_times>()} {
   runtime.views.observe([changes = changes_](std::string_view name, std::string_view group) {
     if (group.empty() || name == people_view.name)
       changes->note(group);

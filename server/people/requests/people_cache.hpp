@@ -2,13 +2,17 @@
 // is sorted and counted across all entities, which is too slow to repeat for every request.
 #pragma once
 
-#include "nodes/front/dispatch/gateway.hpp"
-#include "nodes/front/views/change_times.hpp"
+#include "server/shared/gateway/gateway_fwd.hpp"
 #include "touchline/application.hpp"
 
 #include <atomic>
+#include <chrono>
 #include <list>
 #include <memory>
+
+namespace touchline::front {
+class change_times;
+} // namespace touchline::front
 
 namespace touchline::people {
 struct people_directory;
@@ -46,13 +50,13 @@ private:
     std::vector<std::string> tenants;
     std::optional<version> as_of;
     std::shared_ptr<people::people_directory> directory;
-    front::change_times::clock::time_point began = {};
+    std::chrono::steady_clock::time_point began = {};
   };
 
   tl::expected<version, refusal> version_of(const std::vector<std::string>& tenants);
 
   front::gateway& runtime_;
-  const std::shared_ptr<front::change_times> changes_ = std::make_shared<front::change_times>();
+  const std::shared_ptr<front::change_times> changes_;
   std::atomic<uint64_t> misses_ = 0;
   /// The most recently used first.
   std::list<entry> entries_;

@@ -6,8 +6,9 @@
 #include "server/people/erasure_preview.hpp"
 #include "server/people/exports/person_export.hpp"
 #include "server/people/mentioned_people.hpp"
+#include "server/people/requests/people_cache.hpp"
+#include "server/people/requests/people_routes.hpp"
 #include "server/shared/gateway/league_query.hpp"
-#include "server/shared/gateway/route_groups.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -37,7 +38,7 @@ struct people_request {
 
   tl::expected<const people_directory*, refusal> directory() const {
     services.base.access.settle(people_settle_ms);
-    return services.people.current(tenants);
+    return services.get<people_cache>().current(tenants);
   }
 
   /// Returns `use(directory, person)`.
@@ -54,15 +55,15 @@ struct people_request {
 };
 
 /// Protobuf's parser takes null or a single text for a list, which is too lenient for an erasure.
-std::optional<front::problem> check_text_lists(const google::protobuf::Descriptor& type,
-                                               const std::string& body) {
+std::optional<http_problem> check_text_lists(const google::protobuf::Descriptor& type,
+                                             const std::string& body) {
   const auto fields = nlohmann::json::parse(body, nullptr, false);
   for (int i = 0; i < type.field_count(); ++i)
     if (const auto at = fields.find(type.field(i)->name());
         type.field(i)->is_repeated() && at != fields.end()
         && !(at->is_array()
              && std::all_of(at->begin(), at->end(), [](auto& x) { return x.is_string(); })))
-      return front::wrong(INVALID_ARGUMENT, "This field must be a list of texts.", at.key());
+      return problem_of(INVALID_ARGUMENT, "This field must be a list of texts.", at.key());
   return std::nullopt;
 }
 
@@ -70,23 +71,23 @@ template <class Message, class Reply>
 using people_handler = tl::expected<Reply, refusal> (*)(const Message&, const people_request&);
 
 template <class Message, class Reply>
-tl::expected<Reply, front::problem> run_people_request(people_handler<Message, Reply> handle,
-                                                       const Message& asked,
-                                                       league_services& services,
-                                                       const front::exchange& x) {
+tl::expected<Reply, http_problem> run_people_request(people_handler<Message, Reply> handle,
+                                                     const Message& asked,
+                                                     league_services& services,
+                                                     const front::exchange& x) {
   if (auto why = check_text_lists(*Message::descriptor(), x.request.body))
     return tl::unexpected{std::move(*why)};
   if constexpr (requires { asked.also(); })
     if (auto why = people::check_further_words({asked.also().begin(), asked.also().end()}))
-      return tl::unexpected{front::wrong(why->code, why->text, "also")};
+      return tl::unexpected{problem_of(why->code, why->text, "also")};
   const auto& store = nodes::background_store_of(services.base.access);
   auto tenants = people::tenants_of_league(store, asked.pyramid());
   if (!tenants)
-    return tl::unexpected{front::problem_of(tenants.error())};
+    return tl::unexpected{problem_of(tenants.error())};
   if (!std::ranges::all_of(*tenants, [&x](const auto& key) { return sees_all(*x.holder, key); }))
     return tl::unexpected{administrators_only()};
   return handle(asked, {services, x, store, std::move(*tenants)}).map_error([](const refusal& why) {
-    return front::problem_of(why);
+    return problem_of(why);
   });
 }
 
@@ -266,8 +267,8 @@ template <class Message, class Reply>
 void add_people_query(application& app, people_handler<Message, Reply> handle,
                       const query_pool& pool = people_pool) {
   const auto run = [handle](const Message& asked, const league_query& query) {
-    return run_people_request(handle, asked, query.services, query.current.request())
-      .map_error([&query](const front::problem& why) { return query.current.reject(why).value(); });
+    return run_people_request(handle, asked, query.services, query.exchange())
+      .map_error([&query](const http_problem& why) { return query.current.reject(why).value(); });
   };
   add_league_query<Message>(app, run, pool);
 }
@@ -311,8 +312,8 @@ void add_person_queries(application& app) {
 }
 
 void add_person_routes(front::route_list& routes, league_services& services) {
-  const front::route_parameter included{
-    "include", "query", "The IDs of mentions to add to the copy, separated by commas"};
+  const route_parameter included{"include", "query",
+                                 "The IDs of mentions to add to the copy, separated by commas"};
   routes.add(person_route(services, "export.json", "person.export", download_person<false>,
                           {.summary = "Download everything that is stored about a person",
                            .parameters = {included},

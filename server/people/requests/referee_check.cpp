@@ -6,9 +6,9 @@
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/permissions.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/front/http/common_phrases.hpp"
 #include "server/people/account_holders.hpp"
 #include "server/shared/reads/optional_reads.hpp"
+#include "touchline/http_problem.hpp"
 
 #include <optional>
 #include <string>
@@ -18,8 +18,8 @@ namespace touchline::server {
 
 namespace {
 
-front::problem unknown_referee(const std::string& account) {
-  return front::wrong(
+http_problem unknown_referee(const std::string& account) {
+  return problem_of(
     INVALID_ARGUMENT,
     phrase("sheet.referee-unknown",
            "The account {account, api} cannot be appointed, because it is a read-only "
@@ -28,8 +28,8 @@ front::problem unknown_referee(const std::string& account) {
     "account");
 }
 
-front::problem referee_without_access(const std::string& name) {
-  return front::wrong(
+http_problem referee_without_access(const std::string& name) {
+  return problem_of(
     CONFLICT,
     phrase("sheet.referee-without-access",
            "{name} cannot be appointed, because their account cannot be used to report "
@@ -40,8 +40,8 @@ front::problem referee_without_access(const std::string& name) {
 }
 
 /// The rights that the account's holder gets by signing in. Blocks.
-tl::expected<Grant, front::problem> rights_of_referee(league_services& services,
-                                                      const AccountDetails& account) {
+tl::expected<Grant, http_problem> rights_of_referee(league_services& services,
+                                                    const AccountDetails& account) {
   Grant stored;
   stored.set_account(account.account());
   stored.set_role(account.role());
@@ -53,14 +53,14 @@ tl::expected<Grant, front::problem> rights_of_referee(league_services& services,
 }
 
 /// Blocks.
-std::optional<front::problem> check_referee(league_services& services,
-                                            const RefereeAppoint& command) {
+std::optional<http_problem> check_referee(league_services& services,
+                                          const RefereeAppoint& command) {
   optional_reads reads{services.base.access};
   AccountGet question;
   question.set_account(command.account());
   const auto account = reads.read<AccountDetails>(question);
   if (const auto& failure = reads.failure())
-    return front::problem_of(*failure);
+    return problem_of(*failure);
   if (people::is_link_account(command.account()))
     return unknown_referee(command.account());
   // Released clients may appoint a referee before they invite them.
@@ -76,13 +76,12 @@ std::optional<front::problem> check_referee(league_services& services,
       && !belongs_to(*rights, pyramid_of(command.league())))
     return unknown_referee(command.account());
   if (sees_no_players(*rights))
-    return front::wrong(
-      CONFLICT,
-      phrase("sheet.referee-is-treasurer",
-             "{name} cannot be appointed, because a treasurer cannot see players' "
-             "details. Choose another referee, or give them a separate account.",
-             {{"name", account.name()}}),
-      "account");
+    return problem_of(CONFLICT,
+                      phrase("sheet.referee-is-treasurer",
+                             "{name} cannot be appointed, because a treasurer cannot see players' "
+                             "details. Choose another referee, or give them a separate account.",
+                             {{"name", account.name()}}),
+                      "account");
   MatchReport report;
   report.set_league(command.league());
   report.set_season(command.season());
@@ -110,7 +109,7 @@ void admit_appointment(league_services& services, const front::shared_exchange& 
     then();
   };
   if (!services.league_reads.post(check, x->request.share))
-    x->refuse(front::wrong(OVERLOADED, front::server_busy()));
+    x->refuse(problem_of(OVERLOADED, server_busy()));
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 

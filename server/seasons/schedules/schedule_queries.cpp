@@ -8,8 +8,8 @@
 #include "server/seasons/schedules/planned_league.hpp"
 #include "server/seasons/schedules/schedule_draft.hpp"
 #include "server/seasons/schedules/schedule_rearrangement.hpp"
+#include "server/seasons/season_routes.hpp"
 #include "server/shared/gateway/league_query.hpp"
-#include "server/shared/gateway/route_groups.hpp"
 
 #include <set>
 #include <string>
@@ -19,7 +19,7 @@ namespace touchline::server {
 namespace {
 
 /// Planning for all divisions must not quietly cover only the first ones of a large league.
-tl::expected<LeagueSeason, refusal> read_season_to_plan(nodes::league_access& access,
+tl::expected<LeagueSeason, refusal> read_season_to_plan(entity_access& access,
                                                         const std::string& pyramid,
                                                         const std::string& season,
                                                         const season_focus& focus) {

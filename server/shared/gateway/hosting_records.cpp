@@ -4,20 +4,21 @@
 #include "actors/league/league_hosting/league_hosting.hpp"
 #include "messages/league/privacy/disclosure.hpp"
 #include "nodes/front/dispatch/gateway.hpp"
+#include "nodes/front/views/lookup_cache.hpp"
 #include "server/shared/settings/league_settings.hpp"
 
 namespace touchline::server {
 
 namespace {
 
-tl::expected<LeagueHosting, front::problem> look_up_terms(front::lookup_source& from,
-                                                          const std::string& address) {
+tl::expected<LeagueHosting, http_problem> look_up_terms(front::lookup_source& from,
+                                                        const std::string& address) {
   const auto ask = [&from](auto question) {
     from.depend_on_tenant(question.pyramid());
     return from.ask(std::move(question)).reply;
   };
   return actors::read_hosting_terms(pyramid_of_address(address), ask)
-    .map_error([](const refusal& why) { return front::problem_of(why); });
+    .map_error([](const refusal& why) { return problem_of(why); });
 }
 
 constexpr front::lookup<LeagueHosting> terms_lookup{"hosting", look_up_terms};
@@ -92,6 +93,11 @@ hosting_records::result hosting_records::wait_for(const std::string& pyramid,
   if (pyramid.empty() || is_unused())
     return none_;
   return unless_unused(cache_.wait_for(terms_lookup, "pyramid/" + pyramid, level, timeout_ms));
+}
+
+hosting_records::result hosting_records::wait_for(const std::string& pyramid,
+                                                  std::optional<int64_t> timeout_ms) {
+  return wait_for(pyramid, front::consistency::leader, timeout_ms);
 }
 
 } // namespace touchline::server

@@ -3,10 +3,14 @@
 #pragma once
 
 #include "messages/league/administration/hosting.hpp"
-#include "nodes/front/client/thread_pool.hpp"
-#include "nodes/front/views/lookup_cache.hpp"
+#include "server/shared/gateway/gateway_fwd.hpp"
+#include "touchline/http_problem.hpp"
 
 #include <atomic>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
 
 namespace touchline::server {
 
@@ -14,7 +18,7 @@ namespace touchline::server {
 class hosting_records {
 public:
   /// See `actors::read_hosting_terms`.
-  using result = front::lookup<LeagueHosting>::result;
+  using result = tl::expected<std::shared_ptr<const LeagueHosting>, http_problem>;
 
   /// Construct it before the gateway's views start. The arguments must outlive it, and the
   /// gateway must close before it is destroyed.
@@ -31,8 +35,11 @@ public:
   void find(const std::string& pyramid, front::consistency level,
             std::function<void(const result&)> done);
 
+  /// Reads at the leaders. Blocks.
+  result wait_for(const std::string& pyramid, std::optional<int64_t> timeout_ms = {});
+
   /// Blocks.
-  result wait_for(const std::string& pyramid, front::consistency level = front::consistency::leader,
+  result wait_for(const std::string& pyramid, front::consistency level,
                   std::optional<int64_t> timeout_ms = {});
 
   /// Applies a change to a record without waiting for the logs.

@@ -4,8 +4,8 @@
 #include "messages/league/privacy/committee.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
-#include "nodes/front/http/common_phrases.hpp"
 #include "server/shared/structure/rules_view.hpp"
+#include "touchline/http_problem.hpp"
 
 #include <algorithm>
 
@@ -37,8 +37,8 @@ RulesRow rules_for_rights(front::lookup_source& from, const std::string& key, or
 
 /// Two leagues are joined only if both say so: one names the other in `joined_to`, and is listed
 /// among its divisions.
-tl::expected<organisation, front::problem> read_organisation(front::lookup_source& from,
-                                                             const std::string& address) {
+tl::expected<organisation, http_problem> read_organisation(front::lookup_source& from,
+                                                           const std::string& address) {
   const auto own = pyramid_of_address(address);
   organisation out;
   auto head = rules_for_rights(from, own, out);
@@ -76,17 +76,17 @@ tl::expected<organisation, front::problem> read_organisation(front::lookup_sourc
 
 constexpr front::lookup<organisation> organisation_lookup{"organisation", read_organisation};
 
-tl::expected<Grant, front::problem> grant_in(const organisation& x, Grant grant) {
+tl::expected<Grant, http_problem> grant_in(const organisation& x, Grant grant) {
   // Their teams may have left the league.
   if (grant.role() == TEAM_OWNER && x.has_unknown_rules)
-    return tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())};
+    return tl::unexpected{problem_of(UNAVAILABLE, records_unavailable())};
   const auto teams = present_teams(grant, x.joined, x.carried);
   const auto has_left
     = [&x](const team_place& y) { return x.left.contains(y.pyramid + '/' + y.team); };
   const bool has_no_team
     = grant.role() == TEAM_OWNER && !teams.empty() && std::ranges::all_of(teams, has_left);
   if (has_no_team && grant.duties().empty())
-    return tl::unexpected{front::wrong(
+    return tl::unexpected{problem_of(
       FORBIDDEN, phrase("route.teams-have-left",
                         "The account {account, api} no longer has access, because its teams "
                         "have left the league. Contact a league administrator.",
@@ -117,8 +117,8 @@ void extend_grant(front::lookup_cache& cache, Grant stored, front::grant_callbac
              });
 }
 
-tl::expected<Grant, front::problem> wait_for_extended_grant(front::lookup_cache& cache,
-                                                            Grant stored) {
+tl::expected<Grant, http_problem> wait_for_extended_grant(front::lookup_cache& cache,
+                                                          Grant stored) {
   const std::string own{tenant_of_account(stored.account())};
   const auto found
     = cache.wait_for(organisation_lookup, "pyramid/" + own, front::consistency::leader);

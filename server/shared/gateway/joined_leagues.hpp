@@ -12,7 +12,6 @@ namespace touchline::server {
 void extend_grant(front::lookup_cache& cache, Grant stored, front::grant_callback done);
 
 /// The same for an account that belongs to a league. Blocks.
-tl::expected<Grant, front::problem> wait_for_extended_grant(front::lookup_cache& cache,
-                                                            Grant stored);
+tl::expected<Grant, http_problem> wait_for_extended_grant(front::lookup_cache& cache, Grant stored);
 
 } // namespace touchline::server

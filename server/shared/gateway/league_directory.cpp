@@ -4,11 +4,13 @@
 #include "messages/league/privacy/account_rights.hpp"
 #include "messages/league/privacy/disclosure.hpp"
 #include "messages/league/pyramid.hpp"
+#include "messages/runtime/record.pb.h"
 #include "nodes/front/client/replica_access.hpp"
-#include "nodes/front/http/common_phrases.hpp"
+#include "nodes/front/dispatch/gateway.hpp"
 #include "nodes/front/views/change_times.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/views/stored_views.hpp"
+#include "touchline/http_problem.hpp"
 
 #include <algorithm>
 #include <map>
@@ -60,6 +62,29 @@ constexpr std::string_view key_of_no_league = "?";
 /// A visitor waits this long for the leaders before the replicas are read.
 constexpr int64_t directory_leader_timeout_ms = 1'000;
 
+/// A deleted entity has no rows, like one that has yet to be created.
+storage::result<bool> has_had_events(const storage::store& from, const std::string& address) {
+  const auto last = from.last_position(address);
+  if (!last)
+    return tl::unexpected{last.error()};
+  if (*last == 0)
+    return from.read_tombstone(address).map([](const auto& x) { return x.has_value(); });
+  return from.read_record(address, *last).map([](const std::optional<std::string>& bytes) {
+    Record record;
+    return !bytes || !record.ParseFromString(*bytes) || record.ends_entity()
+           || !record.event().empty();
+  });
+}
+
+/// A damaged record counts as an event.
+tl::expected<bool, refusal> may_have_had_events(const storage::store& from,
+                                                const std::string& address) {
+  const auto found = has_had_events(from, address);
+  if (!found && found.error().code != storage::error_code::damaged)
+    return refuse(UNAVAILABLE, records_unavailable());
+  return found.value_or(true);
+}
+
 } // namespace
 
 league_directory::league_directory(front::gateway& runtime)
@@ -72,6 +97,8 @@ league_directory::league_directory(front::gateway& runtime)
       cache->note_change(group);
   });
 }
+
+league_directory::~league_directory() = default;
 
 std::shared_ptr<directory_cache> league_directory::replica_cache(bool is_needed) {
   const std::lock_guard guard{mutex_};
@@ -116,6 +143,7 @@ directory_reader::directory_reader(league_directory& from, front::consistency le
                                    const Grant& who)
   : cache_{from.current_},
     access_{&from.runtime_.access},
+    deadline_ms_{actors::system_clock().steady_ms() + front::view_timeout_ms},
     is_in_every_league_{is_insider(who, key_of_no_league)} {
   auto& runtime = from.runtime_;
   for (std::size_t i = 0; i < audiences_.size(); ++i) {
@@ -136,7 +164,7 @@ directory_reader::directory_reader(league_directory& from, front::consistency le
                                ->find(league_view, key_of_no_league)
                                .has_value();
   if (!is_current && !may_be_stale) {
-    failure_ = refusal{UNAVAILABLE, front::records_unavailable()};
+    failure_ = refusal{UNAVAILABLE, records_unavailable()};
   } else if (auto stale = from.replica_cache(!is_current)) {
     cache_ = std::move(stale);
     access_ = from.replicas_.get();
@@ -153,7 +181,7 @@ void directory_reader::list_keys() {
   for (const auto* kind : {"pyramid/", "team-manager/", "fixture-manager/"}) {
     const auto addresses = nodes::addresses_with(access_->store(), kind);
     if (!addresses || !is_written) {
-      failure_ = refusal{UNAVAILABLE, front::records_unavailable()};
+      failure_ = refusal{UNAVAILABLE, records_unavailable()};
       return;
     }
     const std::lock_guard guard{cache_->mutex};
@@ -181,9 +209,10 @@ void directory_reader::visit_range(std::string_view first, std::string_view last
     auto found = next->second.league;
     if (!found || !cache_->changes.is_current(found->related, next->second.began)) {
       guard.unlock();
-      auto read = actors::system_clock().steady_ms() < deadline_ms_
-                    ? read_listed_league(*views_, access_->store(), key)
-                    : refuse(UNAVAILABLE, front::records_unavailable());
+      auto read = actors::system_clock().steady_ms() < deadline_ms_ ? read_listed_league(
+                    *views_, std::bind_front(may_have_had_events, std::cref(access_->store())), key)
+                                                                    : refuse(UNAVAILABLE,
+                                                                             records_unavailable());
       if (!read) {
         failure_ = std::move(read.error());
         return;

@@ -2,11 +2,12 @@
 // by fields of several entities, which no single key of a view can do.
 #pragma once
 
-#include "nodes/front/dispatch/gateway.hpp"
+#include "server/shared/gateway/gateway_fwd.hpp"
 #include "server/shared/gateway/listed_league.hpp"
 #include "touchline/application.hpp"
 
 #include <array>
+#include <atomic>
 #include <chrono>
 #include <functional>
 #include <memory>
@@ -14,6 +15,10 @@
 #include <optional>
 #include <set>
 #include <string>
+
+namespace touchline::nodes {
+class league_access;
+} // namespace touchline::nodes
 
 namespace touchline::server {
 
@@ -30,6 +35,7 @@ class league_directory {
 public:
   /// Construct it before the gateway's views start. `runtime` must outlive it.
   explicit league_directory(front::gateway& runtime);
+  ~league_directory();
 
   /// Calls `done` with whether any league's audience is EVERYBODY, or with the last answer if that
   /// is unknown. The league `first` is tried before the others, which may still have to be read.
@@ -93,7 +99,7 @@ private:
   nodes::league_access* access_;
   /// `views_` has the cache's changes before this time.
   std::chrono::steady_clock::time_point began_;
-  const int64_t deadline_ms_ = actors::system_clock().steady_ms() + front::view_timeout_ms;
+  const int64_t deadline_ms_;
   std::optional<refusal> failure_;
   std::array<bool, Audience_ARRAYSIZE> audiences_{};
   bool is_in_every_league_;

@@ -12,14 +12,14 @@
 
 namespace touchline::server {
 
-league_query::league_query(front::gateway_query& running)
+league_query::league_query(query_context& running)
   : current{running},
-    services{services_of(running)},
-    access{running.services().access},
-    who{*running.request().holder} {}
+    services{league_gateway::services_of(running)},
+    access{*running.entities()},
+    who{exchange().holder ? *exchange().holder : Grant::default_instance()} {}
 
 std::optional<refusal> league_query::check_whole_league() const {
-  const auto& x = current.request();
+  const auto& x = exchange();
   optional_reads reads{access};
   const auto own = reads.of_league<League, PyramidDescribe>(
     subject_of(*x.where.found->info, *x.message).pyramid);
@@ -36,9 +36,9 @@ void admit_query(league_services& services, const front::shared_exchange& x,
   const auto& info = *x->where.found->info;
   if (is_service(x->holder->account()) && !is_open_to_viewers(info))
     return x->refuse(
-      front::wrong(FORBIDDEN, info.name
-                                + " can show personal data, so service tokens cannot use "
-                                  "it. Sign in as an administrator."));
+      problem_of(FORBIDDEN, info.name
+                              + " can show personal data, so service tokens cannot use "
+                                "it. Sign in as an administrator."));
   // minutes.get was released with 400 instead of 422, and with 403 instead of 401.
   const bool is_minutes = info.number == number_of<MinutesGet>;
   constexpr unsigned bad_request = 400;
@@ -54,13 +54,13 @@ void admit_query(league_services& services, const front::shared_exchange& x,
   // Queries read views and the store, which the partitions' locks do not cover during a load.
   services.sources_for(*x).published.find_league(
     pyramid_of_address(address), [&services, x, address, then, is_minutes](
-                                   const tl::expected<publication, front::problem>& shown) {
+                                   const tl::expected<publication, http_problem>& shown) {
       if (!shown && shown.error().code == CONFLICT)
         return x->refuse(shown.error());
       if (is_minutes && shown
           && !may_read(*x->holder, pyramid_of_address(address), shown->disclosure,
                        x->config.public_reads))
-        return x->refuse(front::wrong(FORBIDDEN, private_league(*x->holder).detail));
+        return x->refuse(problem_of(FORBIDDEN, private_league(*x->holder).detail));
       services.when_shown(x, address, then);
     });
 }

@@ -10,8 +10,8 @@
 //   whose route names no league must have that option, and check the leagues in its reply itself.
 #pragma once
 
-#include "nodes/front/queries/gateway_query.hpp"
 #include "server/shared/gateway/league_services.hpp"
+#include "touchline/query.hpp"
 
 #include <functional>
 #include <optional>
@@ -22,12 +22,10 @@ namespace touchline::server {
 inline constexpr query_pool league_pool{"leagues", 2, max_waiting_league_reads,
                                         std::chrono::minutes{1}};
 
-/// The services of the gateway that runs a query or route.
-league_services& services_of(query_context& current);
-
-/// What the function of a league's query can consult.
+/// What the function of a league's query or route can consult.
 struct league_query {
-  explicit league_query(front::gateway_query& running);
+  /// `running` must be a gateway's context.
+  explicit league_query(query_context& running);
 
   /// Refuses a caller who does not administer the league that the query's league has joined.
   /// Blocks.
@@ -35,13 +33,16 @@ struct league_query {
 
   /// Return this if a field of the query is not valid.
   tl::unexpected<refusal> invalid(std::string field, phrase why) const {
-    return current.reject(front::wrong(INVALID_ARGUMENT, std::move(why), std::move(field)));
+    return current.reject(problem_of(INVALID_ARGUMENT, std::move(why), std::move(field)));
   }
 
-  /// Has `views`, `ask` and `reject`.
-  front::gateway_query& current;
+  /// For what the public interface does not show, such as the consistency that was asked for.
+  front::exchange& exchange() const { return league_gateway::exchange_of(current); }
+
+  query_context& current;
   league_services& services;
-  nodes::league_access& access;
+  entity_access& access;
+  /// Empty on a route for anyone.
   const Grant& who;
 };
 
@@ -50,10 +51,9 @@ template <class Message, class Function>
 void add_league_query(application& app, Function function, const query_pool& pool = {}) {
   const auto run
     = [function](const Message& asked, query_context& current) -> query_result<Message> {
-    auto* running = dynamic_cast<front::gateway_query*>(&current);
-    if (!running)
+    if (!current.entities())
       return refuse(UNSUPPORTED, "The league's queries need a gateway.");
-    return function(asked, league_query{*running});
+    return function(asked, league_query{current});
   };
   app.query<Message>(run, pool);
 }

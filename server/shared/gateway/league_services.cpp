@@ -6,18 +6,19 @@
 
 namespace touchline::server {
 
-league_services::league_services(front::gateway& runtime)
-  : base{runtime},
-    histories{base.access, base.queries} {}
+league_services::~league_services() {
+  while (!features_.empty())
+    features_.pop_back();
+}
 
 league_sources league_services::leader_sources() {
-  return {front::consistency::leader, published, homes};
+  return {front::consistency::leader, published};
 }
 
 league_sources league_services::public_sources() {
   if (!base.replicas)
     return leader_sources();
-  return {front::consistency::replica, published_by_replicas, homes_by_replicas};
+  return {front::consistency::replica, published_by_replicas};
 }
 
 league_sources league_services::sources_for(const front::exchange& x) {
@@ -38,7 +39,7 @@ void league_services::when_shown(const front::shared_exchange& x, const std::str
     return then();
   sources_for(*x).published.find_access(
     address, [this, x, pyramid,
-              then = std::move(then)](const tl::expected<publication, front::problem>& found) {
+              then = std::move(then)](const tl::expected<publication, http_problem>& found) {
       if (!found)
         return x->refuse(found.error());
       x->wanted.changed_until_ms = found->covers_until_ms;
@@ -53,6 +54,12 @@ bool league_services::is_shown(const Grant& who, const std::string& address) {
   const auto pyramid = pyramid_of_address(address);
   return is_insider(who, pyramid)
          || may_read_entity(who, pyramid, published.wait_for(address), base.config.public_reads);
+}
+
+front::http_response read_response_for(const front::exchange& x, std::string body,
+                                       std::string content_type) {
+  return front::read_response({std::move(body), std::move(content_type)}, x.request,
+                              x.is_for_everybody);
 }
 
 } // namespace touchline::server

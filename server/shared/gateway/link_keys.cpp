@@ -3,7 +3,7 @@
 #include "messages/league/privacy/committee.hpp"
 #include "messages/league/privacy/disclosure.hpp"
 #include "messages/runtime/account_name.hpp"
-#include "nodes/front/http/common_phrases.hpp"
+#include "touchline/http_problem.hpp"
 #include "touchline/signing.hpp"
 
 #include <charconv>
@@ -24,7 +24,7 @@ std::string_view purpose_of(link_scope scope) {
 }
 
 /// The content of a key that was issued for the scope, or for a wider one.
-std::optional<std::string> content_of_key(const nodes::identity_key& key, std::string_view text,
+std::optional<std::string> content_of_key(const signing_key& key, std::string_view text,
                                           link_scope needed) {
   if (needed == link_scope::team)
     return key.unseal(purpose_of(needed), text);
@@ -47,32 +47,32 @@ bool may_keep_links(const AccountDetails& maker) {
   return !sees_no_players(rights);
 }
 
-using link_callback = std::function<void(tl::expected<checked_link, front::problem>)>;
+using link_callback = std::function<void(tl::expected<checked_link, http_problem>)>;
 
 /// Goes on with an account that has its rights, or tells `done` why not.
-void with_account(front::guarded_client& client, const std::string& account,
-                  const link_callback& done, std::function<void(const AccountDetails&)> then) {
+void with_account(league_services& services, const std::string& account, const link_callback& done,
+                  std::function<void(const AccountDetails&)> then) {
   auto get = std::make_shared<AccountGet>();
   get->set_account(account);
-  client.ask("link-check", *catalogue_data::find(number_of<AccountGet>), get,
-             [done, then = std::move(then)](const answer& x, int64_t retry_after_ms) {
-               AccountDetails details;
-               if (x.ok() && details.ParseFromString(x.body) && !details.suspended())
-                 return then(details);
-               // Other refusals can name the account.
-               auto why = x.ok() || x.code == NOT_FOUND
-                            ? revoked_link()
-                            : front::problem_of({x.code, front::records_unavailable()});
-               why.retry_after_ms = retry_after_ms;
-               done(tl::unexpected{std::move(why)});
-             });
+  services.base.client.ask("link-check", *catalogue_data::find(number_of<AccountGet>), get,
+                           [done, then = std::move(then)](const answer& x, int64_t retry_after_ms) {
+                             AccountDetails details;
+                             if (x.ok() && details.ParseFromString(x.body) && !details.suspended())
+                               return then(details);
+                             // Other refusals can name the account.
+                             auto why = x.ok() || x.code == NOT_FOUND
+                                          ? revoked_link()
+                                          : problem_of({x.code, records_unavailable()});
+                             why.retry_after_ms = retry_after_ms;
+                             done(tl::unexpected{std::move(why)});
+                           });
 }
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 void check_link_league(publications& records, const checked_link& found,
                        const link_callback& done) {
   records.find_link_refusal(std::string{tenant_of_account(found.link.account())},
-                            [done, found](const std::optional<front::problem>& why) {
+                            [done, found](const std::optional<http_problem>& why) {
                               if (why)
                                 return done(tl::unexpected{*why});
                               done(found);
@@ -84,8 +84,8 @@ void check_not_handed_on(publications& records, const checked_link& found,
   records.find_handed_on(found.maker.account(), found.link.account(),
                          [&records, done, found](std::optional<bool> handed_on) {
                            if (!handed_on)
-                             return done(tl::unexpected{
-                               front::wrong(UNAVAILABLE, front::records_unavailable())});
+                             return done(
+                               tl::unexpected{problem_of(UNAVAILABLE, records_unavailable())});
                            if (*handed_on)
                              return done(tl::unexpected{revoked_link()});
                            check_link_league(records, found, done);
@@ -95,7 +95,7 @@ void check_not_handed_on(publications& records, const checked_link& found,
 
 } // namespace
 
-std::string link_key(const nodes::identity_key& key, link_scope scope, const std::string& maker,
+std::string link_key(const signing_key& key, link_scope scope, const std::string& maker,
                      const AccountDetails& link) {
   const auto content = maker + ':' + link.account() + ':' + std::to_string(link.invitation());
   // A user name is often a person's name, which parents must not be able to read from the key.
@@ -105,40 +105,39 @@ std::string link_key(const nodes::identity_key& key, link_scope scope, const std
          + to_base64(key.sign(purpose_of(scope), content).substr(0, link_signature_bytes));
 }
 
-bool has_scope(const nodes::identity_key& key, std::string_view text, link_scope needed) {
+bool has_scope(const signing_key& key, std::string_view text, link_scope needed) {
   return content_of_key(key, text, needed).has_value();
 }
 
-front::problem revoked_link() {
-  return front::wrong(
-    UNAUTHENTICATED, phrase("route.link-revoked", "This link has been revoked. Ask for a new one."),
-    "key");
+http_problem revoked_link() {
+  return problem_of(UNAUTHENTICATED,
+                    phrase("route.link-revoked", "This link has been revoked. Ask for a new one."),
+                    "key");
 }
 
-void check_link(front::guarded_client& client, publications& records,
-                const nodes::identity_key& key, std::string_view text, link_scope needed,
+void check_link(league_services& services, std::string_view text, link_scope needed,
                 const link_callback& done) {
-  const auto content = content_of_key(key, text, needed);
+  const auto content = content_of_key(services.base.key, text, needed);
   if (!content)
     return done(tl::unexpected{
-      front::wrong(UNAUTHENTICATED,
-                   phrase("route.link-invalid",
-                          "This link is incomplete or no longer valid. Ask for a new one."),
-                   "key")});
+      problem_of(UNAUTHENTICATED,
+                 phrase("route.link-invalid",
+                        "This link is incomplete or no longer valid. Ask for a new one."),
+                 "key")});
   const auto first = content->find(':');
   const auto last = content->rfind(':');
   const auto account = content->substr(first + 1, last - first - 1);
   uint64_t number = 0;
   std::from_chars(content->data() + last + 1, content->data() + content->size(), number);
-  const auto with_maker = [&client, &records, account, number, done](const AccountDetails& maker) {
+  const auto with_maker = [&services, account, number, done](const AccountDetails& maker) {
     with_account(
-      client, account, done, [&records, maker, number, done](const AccountDetails& link) {
+      services, account, done, [&services, maker, number, done](const AccountDetails& link) {
         if (link.invitation() != number || link.role() != VIEWER || !may_keep_links(maker))
           return done(tl::unexpected{revoked_link()});
-        check_not_handed_on(records, {maker, link}, done);
+        check_not_handed_on(services.published, {maker, link}, done);
       });
   };
-  with_account(client, content->substr(0, first), done, with_maker);
+  with_account(services, content->substr(0, first), done, with_maker);
 }
 
 bool may_share_team(const Grant& who, const team_place& place) {

@@ -3,8 +3,6 @@
 #include "actors/league/pyramid/league_description.hpp"
 #include "messages/league/privacy/published_results.hpp"
 #include "messages/league/pyramid.hpp"
-#include "messages/runtime/record.pb.h"
-#include "nodes/front/http/common_phrases.hpp"
 #include "server/shared/structure/league_structure.hpp"
 
 #include <nlohmann/json.hpp>
@@ -14,20 +12,6 @@
 namespace touchline::server {
 
 namespace {
-
-/// A deleted entity has no rows, like one that has yet to be created.
-storage::result<bool> has_had_events(const storage::store& from, const std::string& address) {
-  const auto last = from.last_position(address);
-  if (!last)
-    return tl::unexpected{last.error()};
-  if (*last == 0)
-    return from.read_tombstone(address).map([](const auto& x) { return x.has_value(); });
-  return from.read_record(address, *last).map([](const std::optional<std::string>& bytes) {
-    Record record;
-    return !bytes || !record.ParseFromString(*bytes) || record.ends_entity()
-           || !record.event().empty();
-  });
-}
 
 void apply_suspensions(const league_structure& from, listed_league& to) {
   for (const auto& [key, tenant] : from.tenants) {
@@ -107,7 +91,7 @@ tl::expected<void, refusal> add_listed_teams(view_reader& views, listed_league& 
 } // namespace
 
 tl::expected<listed_league, refusal> read_listed_league(view_reader& views,
-                                                        const storage::store& from,
+                                                        const event_check& has_had_events,
                                                         const std::string& pyramid) {
   const auto structure = read_structure(views, pyramid);
   if (!structure)
@@ -119,10 +103,10 @@ tl::expected<listed_league, refusal> read_listed_league(view_reader& views,
                || !own.competitions.empty();
   // A league that is being deleted or loaded can lack its rules, and may be private.
   const auto has_lost_rules
-    = out.exists && !own.has_rules ? has_had_events(from, "team-manager/" + pyramid) : false;
-  if (!has_lost_rules && has_lost_rules.error().code != storage::error_code::damaged)
-    return refuse(UNAVAILABLE, front::records_unavailable());
-  if (out.exists && !has_lost_rules.value_or(true) && Audience_IsValid(own.disclosure.audience()))
+    = out.exists && !own.has_rules ? has_had_events("team-manager/" + pyramid) : false;
+  if (!has_lost_rules)
+    return tl::unexpected{has_lost_rules.error()};
+  if (out.exists && !*has_lost_rules && Audience_IsValid(own.disclosure.audience()))
     out.audience = own.disclosure.audience();
   out.related = actors::member_pyramids(own.described);
   if (!own.described.joined_to().empty())

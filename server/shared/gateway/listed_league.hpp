@@ -2,9 +2,9 @@
 #pragma once
 
 #include "server/shared/structure/league_view.hpp"
-#include "storage/store.hpp"
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -63,9 +63,12 @@ struct listed_league {
   std::vector<std::string> related;
 };
 
+/// Whether the entity at an address has ever had an event. Blocks.
+using event_check = std::function<tl::expected<bool, refusal>(const std::string&)>;
+
 /// Blocks.
 tl::expected<listed_league, refusal> read_listed_league(view_reader& views,
-                                                        const storage::store& from,
+                                                        const event_check& has_had_events,
                                                         const std::string& pyramid);
 
 } // namespace touchline::server

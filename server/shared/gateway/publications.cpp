@@ -10,9 +10,9 @@
 #include "messages/league/matches/match_desk.hpp"
 #include "messages/league/privacy/query_subject.hpp"
 #include "messages/runtime/queries.hpp"
-#include "nodes/front/http/common_phrases.hpp"
 #include "server/shared/gateway/league_problems.hpp"
 #include "server/shared/structure/rules_view.hpp"
+#include "touchline/http_problem.hpp"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
@@ -54,20 +54,20 @@ publication under_terms(publication rules, const LeagueHosting& terms) {
 
 /// A lookup of what the function `Read` of `privacy_facts` says about an address.
 template <class Value, auto Read, class... More>
-tl::expected<Value, front::problem> read_fact(front::lookup_source& from,
-                                              const std::string& address, More... more) {
+tl::expected<Value, http_problem> read_fact(front::lookup_source& from, const std::string& address,
+                                            More... more) {
   privacy_facts facts{from.store(), from.summaries(),
                       std::bind_front(&front::lookup_source::prepare_stream, &from)};
   if (auto found = std::invoke(Read, facts, address, more...))
     return std::move(*found);
-  return tl::unexpected{front::wrong(UNAVAILABLE, front::records_unavailable())};
+  return tl::unexpected{problem_of(UNAVAILABLE, records_unavailable())};
 }
 
 using shared_children = std::shared_ptr<const known_children>;
 
 /// A clock that has jumped ahead must not turn children into adults.
-tl::expected<shared_children, front::problem> read_children(front::lookup_source& from,
-                                                            const std::string& address) {
+tl::expected<shared_children, http_problem> read_children(front::lookup_source& from,
+                                                          const std::string& address) {
   auto found
     = read_fact<shared_children, &privacy_facts::children_of>(from, address, from.earliest_ms());
   if (found && *found && !(*found)->is_complete())
@@ -125,8 +125,7 @@ publications::result read_publication(front::lookup_source& from, const std::str
   }
   LeagueRules rules;
   if (!x.ok() || !rules.ParseFromString(x.body)) {
-    auto why
-      = front::problem_of({x.ok() ? DAMAGED : x.code,
+    auto why = problem_of({x.ok() ? DAMAGED : x.code,
                            x.ok() ? "The server could not decode the league's rules." : x.text});
     why.retry_after_ms = found.retry_after_ms;
     return tl::unexpected{std::move(why)};
@@ -293,8 +292,8 @@ void publications::find_filter(const std::string& address, const google::protobu
   });
 }
 
-tl::expected<bool, front::problem> publications::is_session_revoked(const std::string& account,
-                                                                    int64_t issued_ms) const {
+tl::expected<bool, http_problem> publications::is_session_revoked(const std::string& account,
+                                                                  int64_t issued_ms) const {
   const auto found = cache_.wait_for(sessions_lookup, "identity/" + account, level_);
   if (!found)
     return tl::unexpected{found.error()};
@@ -315,8 +314,8 @@ publication publications::wait_for(const std::string& address) const {
   return without_stale_parts(std::move(rules));
 }
 
-void publications::find_link_refusal(
-  const std::string& pyramid, std::function<void(std::optional<front::problem>)> done) const {
+void publications::find_link_refusal(const std::string& pyramid,
+                                     std::function<void(std::optional<http_problem>)> done) const {
   hosting_.find(pyramid, level_, [done = std::move(done)](const auto& terms) {
     if (!terms)
       return done(terms.error());

@@ -38,7 +38,7 @@ void forget_changed_rules(front::lookup_cache& cache, const message_info& info,
 /// functions block, so they are not for actors or callbacks.
 class publications {
 public:
-  using result = tl::expected<publication, front::problem>;
+  using result = tl::expected<publication, http_problem>;
 
   /// The arguments must outlive it. With `replicas`, the rules can be stale (see
   /// `publication::covers_until_ms`), and people are then withheld.
@@ -72,12 +72,12 @@ public:
                       std::function<void(std::optional<bool>)> done) const;
 
   /// Whether the session that an account began at this time has been revoked. Blocks.
-  tl::expected<bool, front::problem> is_session_revoked(const std::string& account,
-                                                        int64_t issued_ms) const;
+  tl::expected<bool, http_problem> is_session_revoked(const std::string& account,
+                                                      int64_t issued_ms) const;
 
   /// Why the links of a league do not work, if it is suspended or that is unknown.
   void find_link_refusal(const std::string& pyramid,
-                         std::function<void(std::optional<front::problem>)> done) const;
+                         std::function<void(std::optional<http_problem>)> done) const;
 
   /// See privacy_facts::chose_names_earlier. False when the store fails.
   void find_earlier_choice(const std::string& pyramid, std::function<void(bool)> done) const;

@@ -17,12 +17,12 @@
 #include "nodes/front/http/entity_tag.hpp"
 #include "nodes/front/http/network_list.hpp"
 #include "nodes/front/http/problem.hpp"
-#include "nodes/front/http/rate_limiter.hpp"
 #include "nodes/front/operations/front_metrics.hpp"
 #include "server/exports/accept_header.hpp"
 #include "server/exports/league_csv.hpp"
 #include "server/exports/league_icalendar.hpp"
 #include "text/percent_encoding.hpp"
+#include "touchline/rate_limiter.hpp"
 
 #include <google/protobuf/util/json_util.h>
 #include <google/protobuf/util/message_differencer.h>

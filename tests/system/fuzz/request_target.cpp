@@ -159,7 +159,9 @@ void answer(const front::http_request& request) {
            "the id of an event is written as it was read");
   }
   if (request.path == "/v1/imports") {
-    if (auto asked = server::read_import_parameters(request); !asked) {
+    if (auto asked
+        = server::read_import_parameters({.headers = request.headers, .query = request.query});
+        !asked) {
       check_problem(asked.error());
     } else {
       asked->request.bytes = request.body;

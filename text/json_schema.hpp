@@ -6,9 +6,7 @@
 #include <set>
 #include <string>
 
-namespace touchline::front {
-
-namespace json_schema {
+namespace touchline::json_schema {
 
 using nlohmann::json;
 
@@ -33,6 +31,4 @@ json object_of(json fields, const std::set<std::string>& optional = {});
 /// Refers to a named schema of the document.
 json reference(const std::string& name);
 
-} // namespace json_schema
-
-} // namespace touchline::front
+} // namespace touchline::json_schema

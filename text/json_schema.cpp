@@ -1,10 +1,8 @@
-#include "nodes/front/api/json_schema.hpp"
+#include "text/json_schema.hpp"
 
 #include <utility>
 
-namespace touchline::front {
-
-namespace json_schema {
+namespace touchline::json_schema {
 
 namespace {
 
@@ -53,6 +51,4 @@ json reference(const std::string& name) {
   return {{"$ref", "#/components/schemas/" + name}};
 }
 
-} // namespace json_schema
-
-} // namespace touchline::front
+} // namespace touchline::json_schema
