@@ -1,7 +1,6 @@
 #include "actors/league/match_copies.hpp"
 
 #include "actors/league/cups/cup_model.hpp"
-#include "actors/league/fixture_manager/meetings.hpp"
 #include "actors/league/match_values.hpp"
 #include "messages/league/matches/match_rules.hpp"
 

@@ -44,6 +44,14 @@ std::optional<phrase> check_venue(const MatchSlot& slot) {
   return check_key(field_names::ground_id, slot.ground_id());
 }
 
+bool is_surplus(const Fixture& match) {
+  return match.state() == VOID && match.cause() == FEWER_MEETINGS;
+}
+
+bool is_played_surplus(const Fixture& match) {
+  return is_surplus(match) && match.has_former_score() && match.abandoned_on().empty();
+}
+
 Fixture as_told(Fixture x) {
   x.clear_listed();
   x.clear_listed_slot();

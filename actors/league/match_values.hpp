@@ -30,6 +30,12 @@ std::optional<phrase> check_kick_off(const std::string& time);
 /// What is wrong with the ground and pitch of a match, if anything. They may be empty.
 std::optional<phrase> check_venue(const MatchSlot& slot);
 
+/// Whether a match is void because the teams meet less often.
+bool is_surplus(const Fixture& match);
+
+/// Whether a match is surplus and had a result, which is now its `former_score`.
+bool is_played_surplus(const Fixture& match);
+
 /// A fixture as others see it: played or awarded when it has a score, and without its place in the
 /// posted list.
 Fixture as_told(Fixture x);

@@ -8,6 +8,7 @@
 #include "actors/league/fixture_manager/match_moves.hpp"
 #include "actors/league/fixture_manager/meetings.hpp"
 #include "actors/league/fixture_manager/undo.hpp"
+#include "actors/league/match_values.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "server/imports/match_merge.hpp"
 #include "server/imports/planned_rows.hpp"

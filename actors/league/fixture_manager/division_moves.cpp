@@ -7,6 +7,7 @@
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
 #include "actors/league/fixture_manager/vacant_dates.hpp"
+#include "actors/league/match_values.hpp"
 #include "actors/league/season_rules.hpp"
 #include "actors/league/task_replies.hpp"
 #include "league/rules/fixture_list.hpp"

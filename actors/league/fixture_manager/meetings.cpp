@@ -4,6 +4,7 @@
 #include "actors/league/fixture_manager/departures.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
+#include "actors/league/match_values.hpp"
 #include "messages/league/matches/match_rules.hpp"
 
 #include <algorithm>
@@ -131,14 +132,6 @@ bool missed_reduction(const FixtureManagerState& now, const Fixture& match) {
 }
 
 } // namespace
-
-bool is_surplus(const Fixture& match) {
-  return match.state() == VOID && match.cause() == FEWER_MEETINGS;
-}
-
-bool is_played_surplus(const Fixture& match) {
-  return is_surplus(match) && match.has_former_score() && match.abandoned_on().empty();
-}
 
 Fixture as_surplus(Fixture match) {
   // A walkover is awarded again if the match comes back and the team is still withdrawn.

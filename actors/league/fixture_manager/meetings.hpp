@@ -24,12 +24,6 @@ FixtureManagerEvent::Changed matches_for_return(const FixtureManagerState& now,
                                                 const SeasonRules& rules,
                                                 const FixtureManagerEvent::Changed& returning);
 
-/// Whether a match is void because the teams meet less often.
-bool is_surplus(const Fixture& match);
-
-/// Whether a match is surplus and had a result, which is now its `former_score`.
-bool is_played_surplus(const Fixture& match);
-
 /// The match after it has become void for that reason, with the next revision.
 Fixture as_surplus(Fixture match);
 
