@@ -39,7 +39,7 @@ json record_json(const std::string& address, const Record& record, const fact_fi
       if (auto fact = entity->event_message(event)) {
         if (filter)
           filter(*fact);
-        out["facts"].push_back(to_json(*fact));
+        out["facts"].push_back(touchline::to_json(*fact));
       }
   }
   for (auto& x : record.outgoing())
@@ -77,7 +77,7 @@ json dead_letter_json(const DeadLetter& letter) {
 json dead_letter_details(const DeadLetter& letter) {
   auto out = dead_letter_json(letter);
   if (auto body = parse_message(letter.cause().message(), letter.body()))
-    out["body"] = to_json(*body);
+    out["body"] = touchline::to_json(*body);
   out["redacted"] = letter.redacted();
   return out;
 }
