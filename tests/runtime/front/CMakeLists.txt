@@ -19,6 +19,7 @@ touchline_tests(front_share_tests TESTS fair_shares_test thread_pool_test LINKS 
 # An application other than the league, which needs a process of its own.
 touchline_catalogue(locker_messages locker.proto)
 touchline_test(front_any_application_test SOURCES any_application_test.cpp application_routes_test.cpp queries_test.cpp
+  voucher_routes.cpp
   LINKS locker_messages touchline_front touchline_http_client LABELS front)
 
 # With the seeds of the fuzz target.

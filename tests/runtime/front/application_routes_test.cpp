@@ -5,6 +5,7 @@
 #include "nodes/application/route_check.hpp"
 #include "nodes/front/queries/application_routes.hpp"
 #include "tests/runtime/front/depot.hpp"
+#include "tests/runtime/front/voucher_routes.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/front/served_node.hpp"
 
@@ -106,6 +107,7 @@ struct served_routes {
 } // namespace
 
 void touchline::testing::add_depot_routes(application& app) {
+  add_voucher_routes(app);
   app.route("GET /", home, {.name = "page", .allow = permission::anyone});
   app.route("GET /v1/labels/{title}", label,
             {.name = "label.get",
@@ -187,6 +189,45 @@ BOOST_AUTO_TEST_CASE(openapi_lists_the_routes_that_have_a_description) {
     == json({{"title", "path"}, {"note", "query"}, {"file", "query"}, {"X-Printer", "header"}}));
 }
 
+BOOST_AUTO_TEST_CASE(a_route_reads_json_seals_a_text_and_sends_a_command) {
+  const auto issue
+    = [this](const char* body) { return node.ask("POST", "/v1/vouchers?size=1", {}, body); };
+  BOOST_TEST(issue("[]").status == 400);
+  BOOST_TEST(json::parse(issue(R"({"note":""})").body)["field"] == "text");
+  BOOST_TEST(json::parse(issue(R"({"text":"a","other":""})").body)["field"] == "other");
+  const auto issued = issue(R"({"text":"For sale"})");
+  BOOST_TEST_REQUIRE(issued.status == 201);
+  BOOST_TEST(issued.header("cache-control") == "no-store");
+  BOOST_TEST(std::stoi(issue(R"({"text":"More"})").header("retry-after")) > 1);
+
+  const auto path = "/v1/vouchers/" + json::parse(issued.body).get<std::string>();
+  const auto forged = node.ask("DELETE", path + 'A', {}, R"({"board":"hall"})");
+  BOOST_TEST(forged.status == 401);
+  BOOST_TEST(!forged.header("www-authenticate").empty());
+  BOOST_TEST(json::parse(node.ask("DELETE", path, {}, R"({"wall":""})").body)["field"] == "wall");
+  const auto redeemed = node.ask("DELETE", path, {}, R"({"board":"hall"})");
+  BOOST_TEST(redeemed.body == "For sale");
+  BOOST_TEST(!redeemed.header("etag").empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_route_can_do_without_the_time_limit_and_the_defaults) {
+  const auto reply = node.ask("GET", "/request?a=%zz");
+  BOOST_TEST(reply.body == "GET a=%zz 127.0.0.1");
+  BOOST_TEST(reply.header("etag").empty());
+  BOOST_TEST(reply.header("cache-control").empty());
+}
+
+BOOST_AUTO_TEST_CASE(openapi_has_the_schemas_of_a_route) {
+  auto document = json::parse(node.ask("GET", "/openapi.json").body);
+  auto& operation = document["paths"]["/v1/vouchers"]["post"];
+  BOOST_TEST(operation["parameters"][0]["schema"]["type"] == "integer");
+  BOOST_TEST(operation["parameters"][1]["name"] == "colour");
+  BOOST_TEST(operation["responses"]["201"]["content"]["application/json"]["schema"]["$ref"]
+             == "#/components/schemas/Voucher");
+  BOOST_TEST(document["components"]["schemas"]["VoucherRequest"]["required"]
+             == json::array({"text"}));
+}
+
 BOOST_AUTO_TEST_CASE(a_stream_waits_for_its_client_without_a_thread) {
   chunks_made = 0;
   const auto slow = open("count=20&size=1000000");
@@ -263,8 +304,8 @@ BOOST_AUTO_TEST_CASE(mistakes_in_a_declaration_are_explained) {
     BOOST_TEST(found.find(expected) != std::string::npos, http << ": " << found);
   };
   check("GET /a/{b}/c.csv", {"page"}, "correct");
-  for (const auto* http : {"/a", "DELETE /a", ""})
-    check(http, {"a"}, "GET or POST");
+  for (const auto* http : {"/a", "PUT /a", ""})
+    check(http, {"a"}, "GET, POST or DELETE");
   for (const auto* http : {"GET", "GET a", "GET /a/", "GET /{a}.csv", "GET /a?b"})
     check(http, {"a"}, "invalid path");
   check("GET /{a}/{a}", {"a"}, "{a} twice");
@@ -272,6 +313,7 @@ BOOST_AUTO_TEST_CASE(mistakes_in_a_declaration_are_explained) {
   check("GET /a", {.name = "a", .content_type = "csv"}, "`content_type`");
   check("GET /a", {.name = "a", .request_type = "text/csv"}, "`request_type`");
   check("GET /a/{b}", {.name = "a", .description = "A"}, "does not describe {b}");
+  check("GET /a", {.name = "a", .api = {.response = {"A", "{"}}}, "not valid JSON");
   check("GET /metrics", {"a"}, "is hidden by");
   check("GET /v1/labels/{other}", {"a"}, "is hidden by");
   check("GET /a", {"label.get"}, "like another operation");
