@@ -191,9 +191,8 @@ subscription_routes::outcome subscription_routes::remove(const exchange& x,
     SubscriptionDelete order;
     order.set_feed(query.feed);
     order.set_name(x.path.field("name"));
-    return ask_for<Subscription>(services_, x, std::move(order)).map([&](const Subscription&) {
-      return std::move(last_seen);
-    });
+    return ask_for<reply_of<SubscriptionDelete>>(services_, x, std::move(order))
+      .map([&](const auto&) { return std::move(last_seen); });
   });
 }
 

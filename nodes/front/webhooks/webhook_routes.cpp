@@ -206,7 +206,8 @@ webhook_routes::outcome webhook_routes::remove(const exchange& x, const subscrip
   SubscriptionDelete order;
   order.set_feed(query.feed);
   order.set_name(x.path.field("name"));
-  if (const auto done = ask_for<Subscription>(services_, x, std::move(order)); !done)
+  if (const auto done = ask_for<reply_of<SubscriptionDelete>>(services_, x, std::move(order));
+      !done)
     return tl::unexpected{done.error()};
   return last_seen;
 }
