@@ -26,7 +26,7 @@ touchline_batch(hot simulation/drawn_result simulation/pyramid_model simulation/
   shared/reads/season_client seasons/season_messages simulation/simulated_seasons)
 touchline_batch(cold alerts shared/email/direct_mailer shared/email/league_sender shared/email/mail_metrics
   shared/email/smtp_connection shared/email/smtp_reply)
-touchline_batch(cold exports/event_export exports/export_command_line forecasts/forecast_command history/audit/audit_command
+touchline_batch(cold exports/event_export forecasts/forecast_command history/audit/audit_command
   imports/requests/import_commands imports/requests/import_questions imports/requests/reading_options people/requests/mention_lines people/requests/person_commands
   people/requests/person_erase_command seasons/schedules/fixtures_command demo/demo_command program/league_commands
   program/league_help simulation/commands)

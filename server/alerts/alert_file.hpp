@@ -1,12 +1,15 @@
 // The file in which a server remembers its alert emails across restarts.
 #pragma once
 
-#include "storage/file_descriptor.hpp"
-
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
+#include <memory>
 #include <string>
+
+namespace touchline::storage {
+class file_descriptor;
+} // namespace touchline::storage
 
 namespace touchline::operator_alerts {
 
@@ -32,7 +35,8 @@ class alert_file {
 public:
   enum class outcome : uint8_t { opened, in_use, failed };
 
-  explicit alert_file(const std::filesystem::path& directory) : path_{directory / "alerts"} {}
+  explicit alert_file(const std::filesystem::path& directory);
+  ~alert_file();
 
   /// Opens and locks the file. It does not create the directory.
   outcome open();
@@ -47,7 +51,7 @@ public:
 
 private:
   std::filesystem::path path_;
-  storage::file_descriptor file_;
+  std::unique_ptr<storage::file_descriptor> file_;
 };
 
 } // namespace touchline::operator_alerts

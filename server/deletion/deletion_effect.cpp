@@ -2,6 +2,7 @@
 
 #include "actors/league/league_deletion/league_deletion.hpp"
 #include "actors/league/pyramid/league_description.hpp"
+#include "actors/league/sign_up/sign_up_register.hpp"
 #include "messages/league/administration/sign_up.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/access/tenant_deletion.hpp"
@@ -17,6 +18,8 @@
 namespace touchline::server {
 
 namespace {
+
+constexpr int64_t unused_league_settle_ms = 10'000;
 
 tl::expected<League, refusal> league_described(entity_client& client, const std::string& pyramid) {
   PyramidDescribe question;
@@ -83,6 +86,42 @@ tl::expected<bool, refusal> is_used_or_suspended(const nodes::league_access& acc
   return is_league_suspended(client, pyramid).and_then([&](bool is_suspended) {
     return is_suspended ? true : is_league_used(access, client, pyramid);
   });
+}
+
+/// The team manager exists already, so a closed key does not stop its commands. It checks and
+/// deletes itself in one step instead. NOT_FOUND means that an earlier attempt did that.
+tl::expected<bool, refusal> abandon_team_manager(entity_client& client,
+                                                 const std::string& pyramid) {
+  LeagueAbandon abandon;
+  abandon.set_pyramid(pyramid);
+  const auto done = client.ask(abandon);
+  if (done || done.error().code == NOT_FOUND)
+    return true;
+  if (done.error().code == CONFLICT)
+    return false;
+  return tl::unexpected{done.error()};
+}
+
+/// Closes the league's key and returns true if the league is certainly unused. Otherwise leaves the
+/// key open. Safe to repeat after a failure.
+tl::expected<bool, refusal> close_unused_league(nodes::league_access& access, entity_client& client,
+                                                const std::string& pyramid) {
+  if (const auto closed = nodes::close_tenant(access, pyramid); !closed)
+    return tl::unexpected{closed.error()};
+  // A closed key gets no new entities, so the answer is final once those under way are stored.
+  const bool is_settled = access.settle(unused_league_settle_ms);
+  auto is_unused = has_own_entities(access, client, pyramid).map(std::logical_not{});
+  if (is_unused && *is_unused) {
+    // A message of any league can be stuck for long. Keep this league rather than its key closed,
+    // unless an earlier attempt has begun to delete it.
+    if (!is_settled && access.stored().last_position("team-manager/" + pyramid).value_or(1) == 1)
+      is_unused = false;
+    else
+      is_unused = abandon_team_manager(client, pyramid);
+  }
+  if (is_unused && !*is_unused)
+    return nodes::reopen_tenant(access, pyramid).map([] { return false; });
+  return is_unused;
 }
 
 /// Takes an expired league as far as ERASING_DATA, or ends its deletion because it has been used.

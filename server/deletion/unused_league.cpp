@@ -3,17 +3,10 @@
 #include "actors/league/sign_up/sign_up_register.hpp"
 #include "messages/league/administration/hosting.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "nodes/access/league_access.hpp"
-#include "nodes/access/tenant_deletion.hpp"
 #include "touchline/entity_access.hpp"
 
 namespace touchline::server {
 
-namespace {
-
-constexpr int64_t unused_league_settle_ms = 10'000;
-
-/// Whether the league has an entity that its sign-up did not create.
 tl::expected<bool, refusal> has_own_entities(const entity_access& access, entity_client& client,
                                              const std::string& pyramid) {
   const auto addresses = access.stored().addresses_of_tenant(pyramid);
@@ -35,22 +28,6 @@ tl::expected<bool, refusal> has_own_entities(const entity_access& access, entity
   return false;
 }
 
-/// The team manager exists already, so a closed key does not stop its commands. It checks and
-/// deletes itself in one step instead. NOT_FOUND means that an earlier attempt did that.
-tl::expected<bool, refusal> abandon_team_manager(entity_client& client,
-                                                 const std::string& pyramid) {
-  LeagueAbandon abandon;
-  abandon.set_pyramid(pyramid);
-  const auto done = client.ask(abandon);
-  if (done || done.error().code == NOT_FOUND)
-    return true;
-  if (done.error().code == CONFLICT)
-    return false;
-  return tl::unexpected{done.error()};
-}
-
-} // namespace
-
 tl::expected<bool, refusal> is_league_used(const entity_access& access, entity_client& client,
                                            const std::string& pyramid) {
   const auto records = access.stored().last_position("team-manager/" + pyramid);
@@ -66,26 +43,6 @@ tl::expected<bool, refusal> is_league_suspended(entity_client& client, const std
   HostingGet question;
   question.set_pyramid(pyramid);
   return client.ask(std::move(question)).map(&LeagueHosting::has_suspension);
-}
-
-tl::expected<bool, refusal> close_unused_league(nodes::league_access& access, entity_client& client,
-                                                const std::string& pyramid) {
-  if (const auto closed = nodes::close_tenant(access, pyramid); !closed)
-    return tl::unexpected{closed.error()};
-  // A closed key gets no new entities, so the answer is final once those under way are stored.
-  const bool is_settled = access.settle(unused_league_settle_ms);
-  auto is_unused = has_own_entities(access, client, pyramid).map(std::logical_not{});
-  if (is_unused && *is_unused) {
-    // A message of any league can be stuck for long. Keep this league rather than its key closed,
-    // unless an earlier attempt has begun to delete it.
-    if (!is_settled && access.stored().last_position("team-manager/" + pyramid).value_or(1) == 1)
-      is_unused = false;
-    else
-      is_unused = abandon_team_manager(client, pyramid);
-  }
-  if (is_unused && !*is_unused)
-    return nodes::reopen_tenant(access, pyramid).map([] { return false; });
-  return is_unused;
 }
 
 } // namespace touchline::server

@@ -3,6 +3,7 @@
 #include "nodes/access/common_options.hpp"
 #include "nodes/command_line/serving/described_cluster.hpp"
 #include "nodes/command_line/serving/launcher.hpp"
+#include "nodes/configuration/configuration.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "server/shared/terminal/progress.hpp"
 
@@ -101,7 +102,7 @@ tl::expected<std::unique_ptr<demo_cluster>, std::string> demo_cluster::start(
   auto described = describe_node(out->config_file(), 1);
   if (!described)
     return tl::unexpected{described.error()};
-  out->config_ = std::move(described->config);
+  out->config_ = std::make_unique<nodes::configuration>(std::move(described->config));
   const auto parent = ::getpid();
   out->launcher_ = ::fork();
   if (out->launcher_ < 0)

@@ -1,7 +1,6 @@
 // The three node processes of the cluster demo.
 #pragma once
 
-#include "nodes/configuration/configuration.hpp"
 #include "server/demo/demo_ports.hpp"
 
 #include <tl/expected.hpp>
@@ -12,6 +11,10 @@
 #include <string>
 
 #include <sys/types.h>
+
+namespace touchline::nodes {
+struct configuration;
+} // namespace touchline::nodes
 
 namespace touchline::demo {
 
@@ -34,7 +37,7 @@ public:
   /// Kills the nodes and waits until they have gone.
   ~demo_cluster();
 
-  const nodes::configuration& config() const noexcept { return config_; }
+  const nodes::configuration& config() const noexcept { return *config_; }
   const demo_ports& ports() const noexcept { return ports_; }
   std::filesystem::path config_file() const { return folder_ / "cluster.conf"; }
   std::filesystem::path log_file() const { return folder_ / "cluster.log"; }
@@ -49,7 +52,7 @@ private:
 
   std::filesystem::path folder_;
   demo_ports ports_;
-  nodes::configuration config_;
+  std::unique_ptr<const nodes::configuration> config_;
   pid_t launcher_ = -1;
 };
 

@@ -13,6 +13,7 @@
 #include "nodes/access/league_event.hpp"
 #include "nodes/access/open_access.hpp"
 #include "nodes/cluster/admin/operator_questions.hpp"
+#include "nodes/command_line/command_line.hpp"
 #include "nodes/command_line/commands.hpp"
 #include "nodes/command_line/serving/end_signals.hpp"
 #include "nodes/configuration/whole_file.hpp"
@@ -42,6 +43,22 @@
 namespace touchline::server {
 
 namespace {
+
+/// What of the events is exported, and how.
+struct export_request {
+  /// Where to; "-" for standard output.
+  std::string file;
+  /// Replace a file that is there.
+  bool force = false;
+  /// As in the filters of live events; empty for all.
+  std::string league;
+  std::string team;
+  std::vector<std::string> messages;
+  /// "jsonl" or "csv".
+  std::string format = "jsonl";
+  /// What everybody sees, as the leagues say: without wages, and without people who are hidden.
+  bool is_public = false;
+};
 
 /// Records that are read ahead, of all entities together, in bytes; and of one of them at least.
 constexpr size_t ahead_bytes = size_t{32} << 20;
@@ -335,8 +352,9 @@ tl::expected<uint64_t, std::string> write_events(std::vector<entity_records>& en
   return count;
 }
 
-} // namespace
-
+/// Writes the events that were committed, in the order in which they were handled, as live events
+/// have them. The file is there as a whole or not at all. Fails for a league, a team or a message
+/// that is not there.
 int export_events(const nodes::common_options& options, const export_request& what) {
   // So that a file that is not complete is removed.
   const nodes::end_signals signals;
@@ -365,6 +383,37 @@ int export_events(const nodes::common_options& options, const export_request& wh
   if (what.file != "-")
     std::cerr << "Exported " << counted(*count, "event") << " to " << what.file << ".\n";
   return 0;
+}
+
+} // namespace
+
+void add_export_command(CLI::App& app, nodes::arguments& args, nodes::chosen_command& chosen) {
+  auto what = std::make_shared<export_request>();
+  auto* command = app.add_subcommand("export", "Export the events of all seasons to a file");
+  command->footer(
+    "Writes committed events in the order in which they were handled, in the format of the API's "
+    "live events but with all fields included. The same data always gives the same file.\n"
+    "The file appears only once it is complete. Only its owner can read it, even with --public. To "
+    "publish it, change its permissions or redirect standard output.");
+  command->add_option("FILE", what->file, "Output file, or - for standard output")->required();
+  command->add_flag("--force", what->force, "Overwrite the file if it exists");
+  command->add_option("--league", what->league,
+                      "Export only events about the division with this key");
+  command->add_option("--team", what->team, "Export only events about the team with this key");
+  command
+    ->add_option("--message", what->messages,
+                 "Export only events from these messages, such as result.create,team.update")
+    ->delimiter(',');
+  command->add_flag(
+    "--public", what->is_public,
+    "Export only public data, without wages or the people that a league has hidden");
+  command
+    ->add_option("--format", what->format,
+                 "Output format (default: jsonl, one JSON object per line)")
+    ->check(CLI::IsMember({"jsonl", "csv"}));
+  nodes::on_chosen(*command, args, chosen, [what](const nodes::common_options& options) {
+    return export_events(options, *what);
+  });
 }
 
 } // namespace touchline::server

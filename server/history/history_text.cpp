@@ -3,7 +3,6 @@
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
 #include "actors/league/match_values.hpp"
 #include "actors/league/pyramid/league_description.hpp"
-#include "actors/runtime/identity/identity.pb.h"
 #include "league/files/formats/currency.hpp"
 #include "messages/league/administration/undo.hpp"
 #include "messages/league/clubs/clubs.pb.h"
@@ -18,6 +17,7 @@
 #include "messages/league/privacy/published_results.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/league/site/site.pb.h"
+#include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "server/history/cup_entries.hpp"
 #include "server/history/field_changes.hpp"
@@ -553,6 +553,10 @@ phrase team_move_sentence(const history_fact& fact, const TeamMove& move, const 
                 {team, {"from", division_name(league, move.from_league())}, to});
 }
 
+std::string account_name_in(const history_value& rights) {
+  return rights ? text_field(*rights, "name") : std::string{};
+}
+
 phrase change_sentence(const history_fact& fact, const League& league) {
   const auto& value = fact.after ? fact.after : fact.before;
   const bool is_new = !fact.before;
@@ -572,10 +576,10 @@ phrase change_sentence(const history_fact& fact, const League& league) {
     case HistoryEntry::ACCOUNT:
       return phrase("history.account-saved",
                     "The account of {name} was {new, select, true {created} other {updated}}",
-                    {{"name", history_as<actors::AccountRights>(value).name()}, {"new", is_new}});
+                    {{"name", account_name_in(value)}, {"new", is_new}});
     case HistoryEntry::INVITATION:
       return phrase("history.invited-again", "{name} was given a new invitation",
-                    {{"name", history_as<actors::AccountRights>(value).name()}});
+                    {{"name", account_name_in(value)}});
     case HistoryEntry::SITE:
       return phrase("history.site-changed", "The public pages were changed");
     case HistoryEntry::NOTICE:

@@ -6,7 +6,7 @@
 #include "server/alerts/alert_mailer.hpp"
 #include "server/alerts/alerts_command.hpp"
 #include "server/demo/demo_command.hpp"
-#include "server/exports/export_command_line.hpp"
+#include "server/exports/event_export.hpp"
 #include "server/forecasts/forecast_command.hpp"
 #include "server/history/audit/audit_command.hpp"
 #include "server/people/requests/person_commands.hpp"

@@ -8,7 +8,7 @@
 
 namespace touchline::server {
 
-tl::expected<void, refusal> keep_former_keys(nodes::league_access& access,
+tl::expected<void, refusal> keep_former_keys(entity_access& access,
                                              std::span<imported_season> seasons,
                                              const import_permission& check_permission,
                                              league::interpretation& how) {

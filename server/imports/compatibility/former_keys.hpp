@@ -3,8 +3,8 @@
 // This must stay while data of those releases can be opened.
 #pragma once
 
-#include "nodes/access/league_access.hpp"
 #include "server/imports/imported_season.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <span>
 
@@ -12,7 +12,7 @@ namespace touchline::server {
 
 /// Sends a competition to the key that an earlier release gave its name, if it exists there. Its
 /// cups follow it.
-tl::expected<void, refusal> keep_former_keys(nodes::league_access& access,
+tl::expected<void, refusal> keep_former_keys(entity_access& access,
                                              std::span<imported_season> seasons,
                                              const import_permission& check_permission,
                                              league::interpretation& how);
