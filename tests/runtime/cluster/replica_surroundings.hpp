@@ -36,7 +36,12 @@ struct replica_surroundings {
   }
 
   replica_surroundings() {
-    group.stand(id(1));
+    // The others start again with a long election timeout, so that node 1 stands first.
+    const auto usual = group.options;
+    group.options.election_timeout_ms *= 10;
+    group.start(id(2));
+    group.start(id(3));
+    group.options = usual;
     BOOST_TEST_REQUIRE(group.elect() == id(1));
     commit("first");
   }
