@@ -110,7 +110,6 @@ struct child {
   owned_descriptor output;
   bool was_started = false;
   int64_t started_ms = 0;
-  /// The delay before the next start, should it die now.
   /// Failures since it last ran for `stable_ms`.
   uint64_t failures = 0;
   std::optional<int64_t> start_at_ms;
