@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -24,7 +25,7 @@ void add_confirmation_route(front::route_list& routes, front::gateway& services)
 bool may_need_confirmation(const front::exchange& x);
 
 /// Calls `then` if the command needs no confirmation or has one, and otherwise refuses it.
-void when_confirmed(front::gateway& services, const front::shared_exchange& x,
+void when_confirmed(front::gateway& services, const std::shared_ptr<front::exchange>& x,
                     std::function<void()> then);
 
 /// Joining two leagues makes the administrators of each into administrators of the other. The

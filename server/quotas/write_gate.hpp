@@ -2,6 +2,7 @@
 // See docs/operator/quotas.md.
 #pragma once
 
+#include "server/shared/gateway/gateway_fwd.hpp"
 #include "server/shared/gateway/hosting_records.hpp"
 
 #include <deque>
@@ -34,7 +35,7 @@ public:
   ~write_gate();
 
   /// For a command that the caller has the permission for: calls `then`, or refuses the exchange.
-  void admit_command(const front::shared_exchange& x, std::function<void()> then);
+  void admit_command(const std::shared_ptr<front::exchange>& x, std::function<void()> then);
 
   /// Puts the same checks before a hand-written route, if it changes something.
   void guard(front::custom_route& route);
@@ -48,14 +49,14 @@ public:
 
 private:
   struct change {
-    front::shared_exchange x;
+    std::shared_ptr<front::exchange> x;
     LeagueQuotas quotas;
     std::function<void()> then;
   };
 
   struct storage_estimates;
 
-  void admit(const front::shared_exchange& x, const std::string& pyramid,
+  void admit(const std::shared_ptr<front::exchange>& x, const std::string& pyramid,
              std::function<void()> then);
   bool surely_fits(const std::string& pyramid, const change& wanted);
   void enqueue(const std::string& pyramid, change wanted);

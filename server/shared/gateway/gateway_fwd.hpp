@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <memory>
 
 namespace touchline::front {
 
@@ -16,7 +15,5 @@ struct custom_route;
 struct exchange;
 struct gateway;
 struct route_list;
-
-using shared_exchange = std::shared_ptr<exchange>;
 
 } // namespace touchline::front

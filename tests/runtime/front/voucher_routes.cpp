@@ -18,7 +18,7 @@ constexpr std::array voucher_fields{body_field{"text", true, "The notice"},
                                     body_field{"note", false, "It is ignored"}};
 
 /// A route that used this pool's time limit would never succeed.
-constexpr query_pool hasty_pool{"hasty", 1, 1, std::chrono::milliseconds{1}};
+constexpr query_pool instant_pool{"instant", 1, 1, std::chrono::milliseconds{1}};
 
 route_result issue_voucher(const route_request& request, query_context& current) {
   static rate_limiter limiter{1, std::chrono::hours{1}};
@@ -72,8 +72,8 @@ void add_voucher_routes(application& app) {
   app.route("GET /request", describe_request,
             {.name = "request",
              .allow = permission::anyone,
-             .pool = hasty_pool,
-             .queue = "queries-hasty",
+             .pool = instant_pool,
+             .queue = "queries-instant",
              .parses_query = false});
 }
 

@@ -60,15 +60,15 @@ const std::map<std::string, std::set<std::string>> may_know{
 /// assembles them.
 const std::map<std::string, std::set<std::string>> feature_uses{
   {"demo", {"seasons", "simulation"}},
-  {"entries", {"quotas"}},
+  {"entries", {"accounts", "quotas"}},
   {"forecasts", {"imports", "seasons"}},
   {"imports", {"quotas", "seasons"}},
   {"league_data", {"history"}},
   {"people", {"history"}},
   {"push", {"quotas", "site"}},
   {"retention", {"people"}},
-  {"seasons", {"accounts"}},
-  {"sign_up", {"deletion"}},
+  {"seasons", {"accounts", "quotas"}},
+  {"sign_up", {"accounts", "deletion"}},
   {"simulation", {"history", "imports", "seasons"}},
   {"site", {"exports", "seasons"}}};
 
@@ -219,7 +219,8 @@ BOOST_AUTO_TEST_CASE(the_server_uses_ever_fewer_private_headers) {
 BOOST_AUTO_TEST_CASE(the_server_defines_nothing_in_the_runtimes_namespaces) {
   const std::regex opening{
     R"(namespace touchline::(nodes|front|cluster|storage|shell|reports|simulated) \{)"};
-  const std::regex declaration{R"((class|struct) \w+;|///.*|.* league_page_files\(\);)"};
+  const std::regex declaration{
+    R"((class|struct) \w+;|enum class \w+ : \w+;|///.*|.* league_page_files\(\);)"};
   for (const auto& x : sources()) {
     if (!x.is_in("server"))
       continue;
