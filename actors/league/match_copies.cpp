@@ -13,6 +13,8 @@ namespace {
 /// Only the season needs to know how a match came to be as it is. A reason is free text that can
 /// name a person, so it must not be stored in further places.
 void clear_match_history(Fixture& match) {
+  // A later release's fields may be personal, or would count as a change.
+  match.DiscardUnknownFields();
   match.clear_reason();
   match.clear_listed();
   match.clear_listed_slot();

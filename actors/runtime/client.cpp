@@ -25,6 +25,15 @@ std::string retry_id(const DeadLetter& letter) {
 
 } // namespace
 
+std::optional<refusal> check_in_catalogue(uint32_t number, const google::protobuf::Message& body) {
+  if (const auto* info = catalogue_data::find(number);
+      info && info->descriptor == body.GetDescriptor())
+    return std::nullopt;
+  return refusal{INVALID_ARGUMENT, std::string{body.GetTypeName()}
+                                     + " is not in the application's catalogue. Add its file to "
+                                       "touchline_catalogue()."};
+}
+
 client::client(caf::actor_system& system, const router& routes, const clock& time,
                const client_options& options)
   : self_{system},
@@ -71,6 +80,8 @@ void client::post(std::string id, uint32_t number,
 tl::expected<void, refusal> client::round_trip(
   std::string id, uint32_t number, std::shared_ptr<const google::protobuf::Message> body,
   google::protobuf::Message& reply) {
+  if (auto unknown = check_in_catalogue(number, *body))
+    return tl::unexpected{std::move(*unknown)};
   constexpr size_t id_bytes = 16;
   std::optional<answer> result;
   post(id.empty() ? random_hex(id_bytes) : std::move(id), number, std::move(body),

@@ -36,6 +36,9 @@ inline constexpr std::string_view retry_prefix = "retry/";
 /// command.
 std::optional<std::string> letter_of_retry(const std::string& address, std::string_view id);
 
+/// Refuses a message of a file that the application has left out of its catalogue.
+std::optional<refusal> check_in_catalogue(uint32_t number, const google::protobuf::Message& body);
+
 /// Sends commands and reads. Belongs to one thread.
 class client final : public entity_client {
 public:

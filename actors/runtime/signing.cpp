@@ -43,7 +43,7 @@ std::string signing_key::sign(std::string_view purpose, std::string_view content
 bool signing_key::verify(std::string_view purpose, std::string_view content,
                          std::string_view signature, size_t bytes) const {
   auto expected = sign(purpose, content);
-  return bytes <= expected.size() && signature.size() == bytes
+  return bytes >= min_signature_bytes && bytes <= expected.size() && signature.size() == bytes
          && sodium_memcmp(expected.data(), signature.data(), bytes) == 0;
 }
 

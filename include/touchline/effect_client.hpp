@@ -6,9 +6,9 @@
 
 namespace touchline {
 
-/// The client of an attempt, valid on its thread until the effect's function returns. It can send
-/// whatever has the sender "outside", without a check of permissions, and refuses with UNAVAILABLE
-/// once `attempt.stop` is set. Throws std::logic_error on any other thread.
+/// The client of an attempt, valid on its thread until the effect's function returns. It sends with
+/// a node's rights, so no permission is checked, and refuses with UNAVAILABLE once `attempt.stop`
+/// is set. Throws std::logic_error on any other thread.
 entity_client& client_of(const effect_attempt& attempt);
 
 } // namespace touchline

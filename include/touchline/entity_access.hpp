@@ -22,9 +22,11 @@ class store;
 
 /// How an `entity_client` sends.
 struct send_options {
-  /// The sender that records name. Its permissions are not checked.
+  /// The sender that records name. Its permissions are not checked. Set it if a caller chooses the
+  /// command's id, so that one account cannot get the reply to another's command.
   origin by = {};
-  /// How long a message is retried, for example during a failover. The default is 30 seconds.
+  /// How long a message is retried, for example during a failover. By default, the request timeout
+  /// of this process.
   std::optional<std::chrono::milliseconds> timeout = {};
 };
 

@@ -12,7 +12,11 @@ namespace touchline {
 /// The size of a `signing_key`, and of its signatures.
 inline constexpr size_t signing_key_bytes = 32;
 
+/// The shortest part of a signature that `verify` accepts.
+inline constexpr size_t min_signature_bytes = 16;
+
 /// A secret key. Each use names a purpose, and what is made for one purpose fails for any other.
+/// Purposes that begin with "touchline " are reserved, because the same key signs tokens.
 class signing_key {
 public:
   explicit signing_key(const std::array<unsigned char, signing_key_bytes>& bytes) : bytes_{bytes} {}
@@ -21,9 +25,9 @@ public:
   std::string sign(std::string_view purpose, std::string_view content) const;
 
   /// Whether `signature` is the first `bytes` bytes of what `sign` returns. It takes the same time
-  /// wherever they differ.
+  /// wherever they differ. False if `bytes` is less than `min_signature_bytes`.
   bool verify(std::string_view purpose, std::string_view content, std::string_view signature,
-              size_t bytes) const;
+              size_t bytes = signing_key_bytes) const;
 
   /// Encrypts and signs `content`, as Base64 for URLs. The same arguments give the same text, and
   /// it does not expire unless `content` holds a time that you check.

@@ -2,6 +2,7 @@
 
 #include "nodes/cluster/health/troubles.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/cluster/peers/link_map.hpp"
 #include "nodes/configuration/host_port.hpp"
 
@@ -381,6 +382,10 @@ cluster::Request transfer_question(uint32_t partition, uint32_t node) {
   question.mutable_partition()->mutable_transfer()->set_partition(partition);
   question.mutable_partition()->mutable_transfer()->set_to(node);
   return question;
+}
+
+tl::expected<uint32_t, refusal> cluster_access::revision() {
+  return read_map(*this).map(cluster::finished_revision);
 }
 
 } // namespace touchline::nodes

@@ -12,6 +12,7 @@
 #include "messages/runtime/revision.hpp"
 #include "messages/runtime/seen_revision.hpp"
 #include "messages/runtime/text.hpp"
+#include "messages/runtime/webhook_phrases.hpp"
 #include "touchline/retry_policy.hpp"
 
 #include <algorithm>

@@ -197,7 +197,8 @@ void partition_actor::deliver_to_entity(waiting_message&& message) {
     const log_context flow{head};
     spdlog::error("{} sent a message to {}, which this version does not handle", head.from,
                   head.to);
-    return;
+    // The partition's own messages, such as a deadline, hold a place among the open commands.
+    return commands_.refuse(message, {UNSUPPORTED, "This version does not handle the message."});
   }
   // A message from an entity stays in its sender's outbox, and a timer stays due.
   if (const auto blocked = why_blocked(options_, head.to))

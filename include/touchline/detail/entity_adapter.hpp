@@ -157,9 +157,18 @@ concept has_state_deadline = requires(const typename Entity::state& state) {
   { Entity::deadline_ms(state) } -> std::same_as<int64_t>;
 };
 
+/// Only a `decide` that is a template for any message accepts this.
+struct any_other_message {};
+
+template <class Entity>
+concept has_timers_by_template
+  = decides_on<Entity, any_other_message> && decides_on<Entity, timer_fired>;
+
 /// An entity with timers may use the name `deadline_ms` for something else.
 template <class Entity>
-concept wakes_by_deadline = has_state_deadline<Entity> && decides_on<Entity, deadline_passed>;
+concept wakes_by_deadline
+  = has_state_deadline<Entity> && decides_on<Entity,
+                                             deadline_passed> && !has_timers_by_template<Entity>;
 
 template <class Entity>
 concept wants_effects = requires(const typename Entity::state& state, const std::string& key) {
@@ -372,9 +381,6 @@ std::vector<uint32_t> handled_numbers_of() {
     numbers.push_back(deadline_passed_number);
   return numbers;
 }
-
-/// Only a `decide` that is a template for any message accepts this.
-struct any_other_message {};
 
 template <class Entity>
 consteval bool check_deadline() {

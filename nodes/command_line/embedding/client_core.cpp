@@ -1,5 +1,6 @@
 #include "nodes/command_line/embedding/client_core.hpp"
 
+#include "actors/runtime/client.hpp"
 #include "messages/runtime/queries.hpp"
 #include "nodes/cluster/peers/program_view.hpp"
 #include "touchline/entity.hpp"
@@ -64,11 +65,9 @@ void client_core::detach(std::chrono::milliseconds grace) {
 
 tl::expected<void, refusal> client_core::submit(const google::protobuf::Message& message,
                                                 client_request request) {
+  if (auto unknown = actors::check_in_catalogue(request.number, message))
+    return tl::unexpected{std::move(*unknown)};
   const auto* info = catalogue_data::find(request.number);
-  if (!info || info->descriptor != message.GetDescriptor())
-    return refuse(INVALID_ARGUMENT, std::string{message.GetTypeName()}
-                                      + " is not in the application's catalogue. Add its file to "
-                                        "touchline_catalogue().");
   if (auto wrong = session_ ? session_->check(*info, message) : nodes::check_not_internal(*info))
     return tl::unexpected{std::move(*wrong)};
   constexpr size_t id_bytes = 16;

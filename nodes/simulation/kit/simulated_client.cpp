@@ -13,6 +13,8 @@ namespace touchline::simulated {
 tl::expected<void, refusal> simulated_client::round_trip(
   std::string id, uint32_t number, std::shared_ptr<const google::protobuf::Message> body,
   google::protobuf::Message& reply) {
+  if (auto unknown = actors::check_in_catalogue(number, *body))
+    return tl::unexpected{std::move(*unknown)};
   const auto to = catalogue_data::first_address_of(*catalogue_data::find(number), *body);
   if (!to)
     return refuse(to.error().code, to.error().text);

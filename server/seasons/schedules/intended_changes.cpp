@@ -4,6 +4,7 @@
 #include "messages/league/matches/calendars.hpp"
 #include "messages/runtime/text.hpp"
 #include "server/shared/reads/optional_reads.hpp"
+#include "touchline/signing.hpp"
 
 #include <algorithm>
 #include <set>
@@ -25,7 +26,9 @@ tl::expected<reply_of<Command>, refusal> preview_in(entity_access& access,
                                 {{"key", excerpt(command.league())}})}};
   command.set_season(season.season());
   command.set_preview(true);
-  return league_client(access)->ask(std::move(command));
+  // A command with an earlier ID would get its earlier reply.
+  constexpr size_t id_bytes = 16;
+  return league_client(access)->ask(std::move(command), "preview/" + random_hex(id_bytes));
 }
 
 std::optional<phrase> check_intended(const RearrangeRequest& asked) {

@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <google/protobuf/unknown_field_set.h>
 #include <map>
 #include <string>
 #include <vector>
@@ -223,4 +224,13 @@ BOOST_AUTO_TEST_CASE(every_field_of_a_slot_reaches_the_match_through_each_comman
       BOOST_TEST(field_text(slot_of(change), name) == field_text(slot, name), name);
       BOOST_TEST(field_text(league.match(2), name) == field_text(slot, name), name);
     }
+}
+
+BOOST_AUTO_TEST_CASE(a_field_of_a_later_release_is_not_copied) {
+  const auto known = match_with_every_field();
+  auto later = known;
+  later.GetReflection()->MutableUnknownFields(&later)->AddLengthDelimited(900, "Ann Smith");
+  BOOST_TEST(actors::has_same_arrangement(known, later));
+  BOOST_TEST(actors::match_for_desk({}, later, header_at_revision(4)).SerializeAsString()
+             == actors::match_for_desk({}, known, header_at_revision(4)).SerializeAsString());
 }

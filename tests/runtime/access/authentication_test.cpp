@@ -202,6 +202,10 @@ BOOST_AUTO_TEST_CASE(a_signature_is_for_one_purpose_and_one_content) {
   BOOST_TEST(!fits(key_of(2), "purpose", "content"));
   BOOST_TEST(!key.verify("purpose", "content", "", signature.size()));
   BOOST_TEST(!key.verify("purpose", "content", std::string(64, 'x'), 64));
+  BOOST_TEST(key.verify("purpose", "content", signature));
+  BOOST_TEST(key.verify("purpose", "content", signature.substr(0, 16), 16));
+  BOOST_TEST(!key.verify("purpose", "content", signature.substr(0, 15), 15));
+  BOOST_TEST(!key.verify("purpose", "content", "", 0));
 }
 
 // -- passwords ------------------------------------------------------------------------------------

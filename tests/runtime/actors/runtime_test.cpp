@@ -8,10 +8,12 @@
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/clubs/transfers.hpp"
 #include "messages/league/competitions/tables.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
 #include "tests/support/actors/test_node.hpp"
 #include "tests/support/eventually.hpp"
 #include "touchline/detail/entity_adapter.hpp"
 
+#include <array>
 #include <atomic>
 #include <fstream>
 #include <thread>
@@ -456,4 +458,39 @@ BOOST_AUTO_TEST_CASE(a_data_directory_keeps_its_number_of_partitions) {
              == "The data directory was created with 2 partitions, but the configuration specifies "
                 "3. Set touchline.partitions to 2.");
   node.start();
+}
+
+BOOST_AUTO_TEST_CASE(a_deadline_that_this_version_does_not_handle_leaves_room_for_commands) {
+  auto options = test_node::quick_options();
+  options.max_in_flight_commands = 8;
+  options.redelivery_ms = 10;
+  test_node node{options};
+  BOOST_TEST_REQUIRE(node.ask("create", team_create("Arsenal")).ok());
+  node.settle();
+  node.stop();
+  {
+    storage::lmdb_options where;
+    where.path = node.data_file().parent_path();
+    std::array<storage::write_batch, 1> earlier_version;
+    earlier_version.front().set_deadline("team/en/arsenal", 1);
+    BOOST_TEST_REQUIRE(
+      storage::lmdb_store::open(where).value()->commit(earlier_version).has_value());
+  }
+  node.start();
+  BOOST_TEST(eventually([&node] { return node.runtime().metrics().deadlines->value() > 16; }));
+  BOOST_TEST(node.ask("read", team_get("arsenal")).ok());
+}
+
+/// As if its file had been left out of the catalogue.
+template <>
+struct touchline::detail::message_traits<Money> {
+  static constexpr uint32_t number = 60'000;
+  using reply = google::protobuf::Empty;
+};
+
+BOOST_AUTO_TEST_CASE(a_client_refuses_a_message_that_is_not_in_the_catalogue) {
+  test_node node;
+  const auto reply = node.client().ask(Money{});
+  BOOST_TEST_REQUIRE(!reply.has_value());
+  BOOST_TEST(reply.error().code == INVALID_ARGUMENT);
 }

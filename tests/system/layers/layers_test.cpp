@@ -220,7 +220,7 @@ BOOST_AUTO_TEST_CASE(the_server_defines_nothing_in_the_runtimes_namespaces) {
   const std::regex opening{
     R"(namespace touchline::(nodes|front|cluster|storage|shell|reports|simulated) \{)"};
   const std::regex declaration{
-    R"((class|struct) \w+;|enum class \w+ : \w+;|///.*|.* league_page_files\(\);)"};
+    R"((class|struct|enum class|using) [^{]+;|enum class \w+ : \w+;|///.*|.* league_page_files\(\);)"};
   for (const auto& x : sources()) {
     if (!x.is_in("server"))
       continue;
