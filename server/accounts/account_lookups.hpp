@@ -5,6 +5,8 @@
 #include "touchline/signing.hpp"
 #include "touchline/view.hpp"
 
+#include <tl/expected.hpp>
+
 #include <functional>
 #include <string>
 #include <vector>

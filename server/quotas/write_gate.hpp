@@ -2,6 +2,7 @@
 // See docs/operator/quotas.md.
 #pragma once
 
+#include "messages/runtime/accounts.hpp"
 #include "server/shared/gateway/gateway_fwd.hpp"
 #include "server/shared/gateway/hosting_records.hpp"
 

@@ -9,6 +9,8 @@
 #include <chrono>
 #include <list>
 #include <memory>
+#include <optional>
+#include <vector>
 
 namespace touchline::front {
 class change_times;

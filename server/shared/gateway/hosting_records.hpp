@@ -6,6 +6,8 @@
 #include "server/shared/gateway/gateway_fwd.hpp"
 #include "touchline/http_problem.hpp"
 
+#include <tl/expected.hpp>
+
 #include <atomic>
 #include <functional>
 #include <memory>

@@ -2,6 +2,7 @@
 // by fields of several entities, which no single key of a view can do.
 #pragma once
 
+#include "messages/runtime/accounts.hpp"
 #include "server/shared/gateway/gateway_fwd.hpp"
 #include "server/shared/gateway/listed_league.hpp"
 #include "touchline/application.hpp"
