@@ -6,7 +6,8 @@
 
 namespace touchline {
 
-static_assert(signing_key_bytes == crypto_auth_KEYBYTES && signing_key_bytes == crypto_auth_BYTES);
+static_assert(signing_key_bytes == crypto_auth_KEYBYTES);
+static_assert(signing_key_bytes == crypto_auth_BYTES);
 
 namespace {
 

@@ -24,7 +24,7 @@ tl::expected<void, std::string> check_stored(const configuration& config) {
 tl::expected<std::string, std::string> read_state(const storage::store& from,
                                                   const std::string& address) {
   return stored_entities{from}.state_bytes(address).map_error(
-    [](const refusal& why) { return std::string{why.text}; });
+    [](const refusal& why) { return why.text.text(); });
 }
 
 tl::expected<std::vector<std::string>, std::string> addresses_with(const storage::store& from,

@@ -330,14 +330,14 @@ void start_entries(league_services& services) {
 
 void add_entry_routes(application& app) {
   const auto add = [&app](const char* http, auto function, const char* name,
-                          const char* description, route_api api) {
+                          const char* description, const route_api& api) {
     add_league_route(app, http, service_member<entry_handler>(function),
                      {.name = name,
                       .allow = permission::anyone,
                       .content_type = json_media_type,
                       .description = description,
                       .queue = default_pool_queue,
-                      .api = std::move(api)});
+                      .api = api});
   };
   constexpr route_parameter pyramid{"pyramid", "path", "The league's key, such as en"};
   add(

@@ -95,7 +95,7 @@ void record_duration(pending_outcome& entry, runtime_metrics& metrics, span_sink
   entry.traced->begin_ns
     = entry.traced->end_ns - std::chrono::duration_cast<std::chrono::nanoseconds>(elapsed).count();
   if (!entry.reply.ok())
-    entry.traced->failure = entry.reply.text;
+    entry.traced->failure = entry.reply.text.text();
   spans->take(std::move(*entry.traced));
 }
 

@@ -5,7 +5,6 @@
 #include "server/shared/formats/table_format.hpp"
 
 using namespace touchline;
-using namespace touchline::nodes;
 using namespace touchline::server;
 
 namespace {

@@ -12,7 +12,6 @@
 #include <set>
 
 using namespace touchline;
-using namespace touchline::nodes;
 using namespace touchline::server;
 
 namespace {

@@ -69,7 +69,8 @@ BOOST_AUTO_TEST_CASE(a_new_batch_does_not_overtake_the_backlog) {
   log.response = storage::submitted::overloaded;
   storage::write_batch batch;
   batch.append(ash, 1, "record");
-  BOOST_TEST(commits.submit(std::move(batch)) == 1u);
+  const auto ticket = commits.submit(std::move(batch));
+  BOOST_TEST(ticket == 1u);
   commits.flush_backlog();
   log.response = storage::submitted::queued;
   BOOST_TEST(commits.submit_barrier() == 2u);
