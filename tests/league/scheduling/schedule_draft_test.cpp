@@ -82,7 +82,7 @@ void check_full_and_alternating(const LeagueSeason& season) {
 }
 
 std::string refusal_of(const LeagueSeason& season, const DraftRequest& asked = {}) {
-  const auto draft = nodes::draft_schedule(season, asked);
+  const auto draft = server::draft_schedule(season, asked);
   return draft ? "drafted" : draft.error().text;
 }
 
@@ -203,7 +203,7 @@ BOOST_AUTO_TEST_CASE(a_later_division_is_drafted_around_the_others) {
   BOOST_TEST(draft.lists_size() == 1);
   BOOST_TEST(draft.spare_dates_size() == spare);
   check_flawless(season, draft);
-  BOOST_TEST(mentions(nodes::draft_schedule(season, first)->problems(0).text(), "already has"));
+  BOOST_TEST(mentions(server::draft_schedule(season, first)->problems(0).text(), "already has"));
 }
 
 BOOST_AUTO_TEST_CASE(next_seasons_teams_keep_their_grounds_and_rules_under_new_keys) {
@@ -305,7 +305,7 @@ BOOST_AUTO_TEST_CASE(random_leagues_get_complete_lists_and_every_fault_is_report
       const auto meetings = dice.one_in(2) ? 2 : 1 + dice.below(4);
       const auto asked = request_for(season, meetings, seed);
       const auto again
-        = seed % 4 == 0 ? nodes::draft_schedule(season, asked).value() : ScheduleDraft{};
+        = seed % 4 == 0 ? server::draft_schedule(season, asked).value() : ScheduleDraft{};
       const auto draft = accept_draft(season, asked);
       BOOST_TEST((seed % 4 != 0 || again.SerializeAsString() == draft.SerializeAsString()));
       for (const auto& x : season.divisions()) {

@@ -9,6 +9,7 @@
 #include "messages/league/clubs/transfers.hpp"
 #include "messages/league/competitions/tables.hpp"
 #include "storage/lmdb/lmdb_store.hpp"
+#include "tests/runtime/actors/unlisted_message.hpp"
 #include "tests/support/actors/test_node.hpp"
 #include "tests/support/eventually.hpp"
 #include "touchline/detail/entity_adapter.hpp"
@@ -480,13 +481,6 @@ BOOST_AUTO_TEST_CASE(a_deadline_that_this_version_does_not_handle_leaves_room_fo
   BOOST_TEST(eventually([&node] { return node.runtime().metrics().deadlines->value() > 16; }));
   BOOST_TEST(node.ask("read", team_get("arsenal")).ok());
 }
-
-/// As if its file had been left out of the catalogue.
-template <>
-struct touchline::detail::message_traits<Money> {
-  static constexpr uint32_t number = 60'000;
-  using reply = google::protobuf::Empty;
-};
 
 BOOST_AUTO_TEST_CASE(a_client_refuses_a_message_that_is_not_in_the_catalogue) {
   test_node node;
