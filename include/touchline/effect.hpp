@@ -24,7 +24,7 @@ namespace touchline {
 /// One run of an effect.
 struct effect_attempt {
   /// 32 hex digits that are the same for every attempt of a call, also after a failover or a
-  /// restore. Pass it to the service that must not act twice.
+  /// restore. Pass it to the service that must not act twice. Empty for a standing effect.
   std::string idempotency_key;
   /// The address of the entity that called.
   std::string caller;

@@ -164,7 +164,7 @@ tl::expected<report, std::string> show_actors(session& with, const invocation& h
               {"unreached", found->unreached},
               {"missing_partitions", found->missing}}};
   for (const auto& x : found->rows) {
-    out.data["actors"].push_back(to_json(x));
+    out.data["actors"].push_back(nodes::to_json(x));
     table.rows.push_back(row_of(x));
   }
   out.table = std::move(table);
