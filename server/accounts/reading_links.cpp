@@ -127,7 +127,7 @@ route_response done_with(const Link& body, unsigned status = 200) {
   return out;
 }
 
-/// The pyramid of a league that somebody names, or his own.
+/// The key of the league that the request names, or else of the caller's own league.
 tl::expected<std::string, http_problem> pyramid_for(const std::string& league,
                                                     const Grant& holder) {
   auto own = std::string{tenant_of_account(holder.account())};
