@@ -90,7 +90,12 @@ export async function signIn(page, account, { stays = true } = {}) {
   await page.waitForSelector('input[name=stays]', { state: 'detached' });
 }
 
-/** The paths in each of the browser's caches, by the cache's name. */
+export const cacheNames = page => page.evaluate(() => caches.keys());
+
+/**
+ * The paths in each of the browser's caches, by the cache's name. Use `cacheNames` to wait for the deletion
+ * of a cache: this opens each one, which creates it again if it has just been deleted.
+ */
 export const cachesOf = page =>
   page.evaluate(async () => {
     const pathsIn = async name => (await (await caches.open(name)).keys()).map(x => x.url.slice(location.origin.length));

@@ -5,6 +5,7 @@ import { checkPage, stopClock } from '../../support/browser/real_browser.mjs';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
 import {
   ask,
+  cacheNames,
   cachesOf,
   front,
   listedFiles,
@@ -20,7 +21,7 @@ import {
 useOfflineSite();
 
 const offlineBanner = 'text=Offline copy, as of';
-const ownCaches = async page => Object.keys(await cachesOf(page)).filter(x => /reads-\d/u.test(x));
+const ownCaches = async page => (await cacheNames(page)).filter(x => /reads-\d/u.test(x));
 
 /** A visitor who has seen a league's table, and closed the page. */
 async function visitor(league) {

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
 import {
   ask,
-  cachesOf,
+  cacheNames,
   front,
   makeLeague,
   newPhone,
@@ -53,7 +53,7 @@ const buildOf = page =>
 const waitForBuild = (page, name) =>
   eventually(async () => (await buildOf(page)) === `${name} ${name}`, `the code and styles of "${name}"`);
 
-const pageCaches = async page => Object.keys(await cachesOf(page)).filter(x => x.includes('-page-'));
+const pageCaches = async page => (await cacheNames(page)).filter(x => x.includes('-page-'));
 
 async function waitForOnlyCache(page) {
   const version = await page.getAttribute('meta[name=version]', 'content');
@@ -201,5 +201,5 @@ test('the page updates itself without service workers too', async () => {
   await eventually(() => signal.log.some(x => x.url === '/page/version.txt'), 'the first check');
   deploy('next');
   await waitForBuild(page, 'next');
-  assert.deepEqual(await cachesOf(page), {});
+  assert.deepEqual(await cacheNames(page), []);
 });
