@@ -1,6 +1,8 @@
 // A made-up Sunday league in the middle of its season, for looking around.
 #pragma once
 
+#include "touchline/message.hpp"
+
 #include <tl/expected.hpp>
 
 #include <chrono>

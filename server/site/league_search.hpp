@@ -3,6 +3,7 @@
 
 #include "messages/league/site/home.pb.h"
 #include "server/shared/gateway/league_directory.hpp"
+#include "touchline/http_problem.hpp"
 
 #include <cstddef>
 

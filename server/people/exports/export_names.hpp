@@ -2,6 +2,7 @@
 #pragma once
 
 #include "server/people/mention_places.hpp"
+#include "touchline/entity_access.hpp"
 
 #include <nlohmann/json.hpp>
 
