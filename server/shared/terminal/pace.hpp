@@ -1,6 +1,7 @@
 // Keeps matches from being played faster than people want to watch.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <functional>
 
@@ -29,7 +30,7 @@ public:
 
 private:
   double per_second_;
-  int64_t began_ms_ = 0;
+  std::chrono::steady_clock::time_point began_;
 };
 
 } // namespace touchline::server

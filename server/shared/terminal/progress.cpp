@@ -1,5 +1,4 @@
 #include "server/shared/terminal/progress.hpp"
-#include "server/shared/terminal/steady_time.hpp"
 
 #include <algorithm>
 
@@ -11,7 +10,7 @@ namespace touchline::server {
 namespace {
 
 constexpr size_t bar_width = 30;
-constexpr int64_t redraw_ms = 33;
+constexpr std::chrono::milliseconds redraw_interval{33};
 constexpr uint32_t lines_per_season = 10;
 
 size_t terminal_width(std::FILE* out) {
@@ -41,7 +40,7 @@ void progress::begin(std::string title, uint32_t total, uint32_t done) {
   title_ = std::move(title);
   total_ = total;
   done_ = printed_ = done;
-  drawn_ms_ = 0;
+  drawn_at_.reset();
   if (!out_ || done == 0)
     return;
   if (done == total)
@@ -66,17 +65,17 @@ void progress::note(const std::string& line) const {
 }
 
 void progress::end() {
-  if (out_ && terminal_ && drawn_ms_ != 0)
+  if (out_ && terminal_ && drawn_at_)
     std::fprintf(out_, "\r\033[K");
   if (out_)
     std::fflush(out_);
 }
 
 void progress::draw_bar(const std::string& match) {
-  auto now = steady_time_ms();
-  if (done_ != total_ && now - drawn_ms_ < redraw_ms)
+  const auto now = std::chrono::steady_clock::now();
+  if (done_ != total_ && drawn_at_ && now - *drawn_at_ < redraw_interval)
     return;
-  drawn_ms_ = now;
+  drawn_at_ = now;
   auto filled = total_ == 0 ? 0 : bar_width * done_ / total_;
   std::string line = "[" + std::string(filled, '#') + std::string(bar_width - filled, '.') + "] "
                      + std::to_string(done_) + '/' + std::to_string(total_) + "  " + match;

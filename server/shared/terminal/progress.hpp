@@ -1,8 +1,10 @@
 // Shows how far a season is: a bar on a terminal, plain lines otherwise.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <cstdio>
+#include <optional>
 #include <string>
 
 namespace touchline::server {
@@ -35,7 +37,7 @@ private:
   uint32_t total_ = 0;
   uint32_t done_ = 0;
   uint32_t printed_ = 0;
-  int64_t drawn_ms_ = 0;
+  std::optional<std::chrono::steady_clock::time_point> drawn_at_;
 };
 
 } // namespace touchline::server
