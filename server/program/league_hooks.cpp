@@ -208,9 +208,7 @@ bool league_hooks::adopt_route(front::custom_route& route) {
   if ((route.operation.starts_with("mail-link.") && !services_.base.config.sends_mail)
       || (route.operation.starts_with("sign-up.") && !offers_sign_up()))
     return false;
-  // It was released without the check for a load.
-  if (route.operation != "money.export")
-    guard(route);
+  guard(route);
   return true;
 }
 

@@ -54,7 +54,8 @@ test('a restore survives the death of the command and of a node', async () => {
   await first.ended;
   assert.match((await table()).text, /is being loaded/);
   const isLocked = async target => (await server.ask('op', 'GET', target)).status === 409;
-  for (const target of [`${town.at(1)}/history`, `${town.season}/history`, '/v1/leagues/town/data'])
+  const downloads = ['/v1/leagues/town/data', '/v1/pyramids/town/money/accounts.xlsx'];
+  for (const target of [`${town.at(1)}/history`, `${town.season}/history`, ...downloads])
     await eventually(() => isLocked(target), target);
 
   const second = cluster.run('', ...restore, '--yes');
