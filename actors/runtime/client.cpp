@@ -77,9 +77,8 @@ void client::post(std::string id, uint32_t number,
   begin(std::move(id), std::move(x));
 }
 
-tl::expected<void, refusal> client::round_trip(
-  std::string id, uint32_t number, std::shared_ptr<const google::protobuf::Message> body,
-  google::protobuf::Message& reply) {
+tl::expected<std::string, refusal> client::round_trip(
+  std::string id, uint32_t number, std::shared_ptr<const google::protobuf::Message> body) {
   if (auto unknown = check_in_catalogue(number, *body))
     return tl::unexpected{std::move(*unknown)};
   constexpr size_t id_bytes = 16;
@@ -95,10 +94,7 @@ tl::expected<void, refusal> client::round_trip(
   }
   if (!result->ok())
     return tl::unexpected{refusal{result->code, result->text}};
-  if (!reply.ParseFromString(result->body))
-    return tl::unexpected{
-      refusal{DAMAGED, "The reply to " + reply.GetTypeName() + " could not be parsed."}};
-  return {};
+  return std::move(result->body);
 }
 
 void client::retry(const DeadLetter& letter, answer_callback done) {

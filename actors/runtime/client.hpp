@@ -62,6 +62,10 @@ public:
 
   using entity_client::ask;
 
+  tl::expected<std::string, refusal> round_trip(
+    std::string id, uint32_t number,
+    std::shared_ptr<const google::protobuf::Message> body) override;
+
   /// Sends a message and waits for its answer, and for nothing else.
   template <class Message>
   answer ask(std::string id, Message body) {
@@ -106,9 +110,6 @@ public:
   }
 
 private:
-  tl::expected<void, refusal> round_trip(std::string id, uint32_t number,
-                                         std::shared_ptr<const google::protobuf::Message> body,
-                                         google::protobuf::Message& reply) override;
   void make_room();
   /// The flow begins now.
   void stamp(header& head) const;

@@ -20,6 +20,19 @@ namespace storage {
 class store;
 } // namespace storage
 
+namespace detail {
+
+template <class Reply>
+tl::expected<Reply, refusal> reply_from_bytes(const std::string& bytes) {
+  Reply reply;
+  if (!reply.ParseFromString(bytes))
+    return tl::unexpected{
+      refusal{DAMAGED, "The reply is not a valid " + reply.GetTypeName() + '.'}};
+  return reply;
+}
+
+} // namespace detail
+
 /// How an `entity_client` sends.
 struct send_options {
   /// The sender that records name. Its permissions are not checked. Set it if a caller chooses the
@@ -42,18 +55,14 @@ public:
   /// `id` is replaced by a random one. After DEADLINE_EXCEEDED the outcome is unknown.
   template <class Message>
   tl::expected<reply_of<Message>, refusal> ask(Message message, std::string id = {}) {
-    reply_of<Message> reply;
-    if (auto done = round_trip(std::move(id), number_of<Message>,
-                               std::make_shared<const Message>(std::move(message)), reply);
-        !done)
-      return tl::unexpected{std::move(done.error())};
-    return reply;
+    return round_trip(std::move(id), number_of<Message>,
+                      std::make_shared<const Message>(std::move(message)))
+      .and_then(detail::reply_from_bytes<reply_of<Message>>);
   }
 
-protected:
-  virtual tl::expected<void, refusal> round_trip(
-    std::string id, uint32_t number, std::shared_ptr<const google::protobuf::Message> body,
-    google::protobuf::Message& reply)
+  /// For the runtime: `ask` with a serialised reply.
+  virtual tl::expected<std::string, refusal> round_trip(
+    std::string id, uint32_t number, std::shared_ptr<const google::protobuf::Message> body)
     = 0;
 };
 

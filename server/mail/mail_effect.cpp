@@ -27,7 +27,6 @@ namespace {
 
 /// A lease is this much longer than the mail server's timeout.
 constexpr int64_t lease_margin_ms = 10'000;
-constexpr int64_t mail_command_timeout_ms = 5'000;
 /// How long an attempt that is told to stop may spend on the email in progress.
 constexpr int64_t mail_stop_grace_ms = 5'000;
 constexpr std::chrono::milliseconds report_retry_delay{500};
@@ -54,8 +53,8 @@ public:
       metrics_{metrics},
       time_{host.node().runtime.time()},
       stop_{std::move(stop)},
-      client_{host.node().system, routes_, time_, {.deadline_ms = mail_command_timeout_ms}},
-      news_{client_},
+      client_{host.client()},
+      news_{*client_},
       writer_{news_, key, settings, [this](const MailLetter& x) { return read_change(x); }},
       server_{settings, [this] { return is_leader() && is_over(); }} {}
 
@@ -71,17 +70,17 @@ public:
       if (*allowed == mail_allowance::none)
         return hold(configured, *allowed, false);
       take.set_is_suspended(*allowed == mail_allowance::suspended);
-      const auto reply = client_.ask(random_hex(id_bytes), take);
+      const auto email = client_->ask(take);
+      const auto code = email ? OK : email.error().code;
       // Until an upgrade is finished, a suspension holds every email.
-      if (take.is_suspended() && (reply.code == NOT_FOUND || reply.code == UNSUPPORTED))
-        return hold(configured, *allowed, reply.code == NOT_FOUND);
+      if (take.is_suspended() && (code == NOT_FOUND || code == UNSUPPORTED))
+        return hold(configured, *allowed, code == NOT_FOUND);
       // No email is due.
-      if (reply.code == NOT_FOUND)
+      if (code == NOT_FOUND)
         break;
-      MailLetter email;
-      if (!reply.ok() || !email.ParseFromString(reply.body))
-        return try_again("The queue did not hand out an email: " + reply.text.text());
-      report(send_one(email));
+      if (!email)
+        return try_again("The queue did not hand out an email: " + email.error().text.text());
+      report(send_one(*email));
       if (server_problem_)
         return try_again(*server_problem_);
       keep_rate_limit();
@@ -95,9 +94,8 @@ private:
     // The queue of the accounts that belong to no league has no valid key.
     if (check_key("", pyramid_))
       return mail_allowance::all;
-    const auto terms = actors::read_hosting_terms(pyramid_, [this](auto question) {
-      return client_.ask(random_hex(id_bytes), std::move(question));
-    });
+    const auto terms = actors::read_hosting_terms(
+      pyramid_, [this](auto question) { return client_->ask(std::move(question)); });
     if (!terms)
       return tl::unexpected{terms.error()};
     const auto limit = actors::effective_quotas(*terms, configured).emails_per_day();
@@ -106,7 +104,7 @@ private:
       return allowed;
     MailCount question;
     question.set_pyramid(pyramid_);
-    const auto sent = client_.ask(std::move(question));
+    const auto sent = client_->ask(std::move(question));
     // A queue cannot be held until an upgrade is finished.
     if (!sent && sent.error().code == UNSUPPORTED)
       return allowed;
@@ -120,12 +118,12 @@ private:
     MailHold command;
     command.set_is_suspended(spares_some);
     command.set_pyramid(pyramid_);
-    if (const auto reply = client_.ask(random_hex(id_bytes), command); !reply.ok())
-      return try_again("Cannot hold the league's emails: " + reply.text.text());
+    if (const auto reply = client_->ask(command); !reply)
+      return try_again("Cannot hold the league's emails: " + reply.error().text.text());
     // The operator's release may have come just before the hold.
     command.set_release(true);
     if (may_send(configured).value_or(allowed) != allowed)
-      client_.ask(random_hex(id_bytes), command);
+      client_->ask(command);
     return {};
   }
 
@@ -138,7 +136,8 @@ private:
       cluster_ = std::move(*opened);
     }
     // If this times out and the record is still missing, the email is retried.
-    cluster_->wait_until_readable(mail_command_timeout_ms);
+    cluster_->wait_until_readable(
+      std::chrono::milliseconds{server::effect_message_timeout}.count());
     return read_security_change(cluster_->store(), notice.account(), notice.account_record());
   }
 
@@ -212,15 +211,15 @@ private:
   /// Repeats the report itself, because another attempt would send the email again.
   void report(MailReport outcome) {
     const auto id = "mail/" + std::to_string(outcome.letter()) + '/' + random_hex(id_bytes);
-    for (auto reply = client_.ask(id, outcome); !reply.ok(); reply = client_.ask(id, outcome)) {
+    for (auto reply = client_->ask(outcome, id); !reply; reply = client_->ask(outcome, id)) {
       // Until an upgrade is finished the queue cannot be paused, and the email is simply retried.
-      if (reply.code == UNSUPPORTED) {
+      if (reply.error().code == UNSUPPORTED) {
         outcome.clear_server_fault();
         outcome.clear_unclear_rejection();
       }
       if (is_over()) {
         spdlog::warn("could not record the outcome of email {} of {}, so it may be sent twice: {}",
-                     outcome.letter(), outcome.pyramid(), reply.text);
+                     outcome.letter(), outcome.pyramid(), reply.error().text);
         return;
       }
       std::this_thread::sleep_for(report_retry_delay);
@@ -237,7 +236,7 @@ private:
   int64_t give_up_ms_ = INT64_MAX;
   std::optional<std::string> server_problem_;
   std::shared_ptr<nodes::league_access> cluster_;
-  actors::client client_;
+  const std::unique_ptr<entity_client> client_;
   league_news news_;
   letter_writer writer_;
   smtp_connection server_;

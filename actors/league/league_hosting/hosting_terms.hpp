@@ -11,22 +11,22 @@
 namespace touchline::actors {
 
 /// The league's hosting record, with the suspension of any league that it is joined with.
-/// `answer ask(Message)` sends a read and waits.
+/// `ask(message)` sends a read, and returns its reply or refusal.
 template <class Ask>
 tl::expected<LeagueHosting, refusal> read_hosting_terms(const std::string& pyramid, Ask ask) {
   std::optional<refusal> failure;
   const auto read = [&]<class Message>(Message question, const std::string& key) {
-    reply_of<Message> out;
     if (failure)
-      return out;
+      return reply_of<Message>{};
     question.set_pyramid(key);
-    const answer reply = ask(std::move(question));
-    if (reply.ok())
-      out.ParseFromString(reply.body);
+    auto reply = ask(std::move(question));
+    if (reply)
+      return std::move(*reply);
     // No record exists under an invalid key, or before an upgrade is finished.
-    else if (reply.code != NOT_FOUND && reply.code != INVALID_ARGUMENT && reply.code != UNSUPPORTED)
-      failure = refusal{reply.code, reply.text};
-    return out;
+    if (const auto code = reply.error().code;
+        code != NOT_FOUND && code != INVALID_ARGUMENT && code != UNSUPPORTED)
+      failure = std::move(reply.error());
+    return reply_of<Message>{};
   };
   auto terms = read(HostingGet{}, pyramid);
   if (terms.has_suspension())

@@ -21,15 +21,9 @@ public:
     : node_{std::move(node)},
       stop_{std::move(stop)} {}
 
-private:
-  /// Names the protected function, so that it can be called on another client.
-  struct forwarding : entity_client {
-    using entity_client::round_trip;
-  };
-
-  tl::expected<void, refusal> round_trip(std::string id, uint32_t number,
-                                         std::shared_ptr<const google::protobuf::Message> body,
-                                         google::protobuf::Message& reply) override {
+  tl::expected<std::string, refusal> round_trip(
+    std::string id, uint32_t number,
+    std::shared_ptr<const google::protobuf::Message> body) override {
     if (stop_.stop_requested())
       return tl::unexpected{actors::attempt_stopped()};
     const std::shared_lock lock{node_->mutex};
@@ -39,9 +33,10 @@ private:
     sender.stop_asking_on([this] {
       return stop_.stop_requested() ? std::optional{actors::attempt_stopped()} : std::nullopt;
     });
-    return (sender.*&forwarding::round_trip)(std::move(id), number, std::move(body), reply);
+    return sender.round_trip(std::move(id), number, std::move(body));
   }
 
+private:
   std::shared_ptr<shared_node> node_;
   std::stop_token stop_;
 };

@@ -10,9 +10,8 @@
 
 namespace touchline::simulated {
 
-tl::expected<void, refusal> simulated_client::round_trip(
-  std::string id, uint32_t number, std::shared_ptr<const google::protobuf::Message> body,
-  google::protobuf::Message& reply) {
+tl::expected<std::string, refusal> simulated_client::round_trip(
+  std::string id, uint32_t number, std::shared_ptr<const google::protobuf::Message> body) {
   if (auto unknown = actors::check_in_catalogue(number, *body))
     return tl::unexpected{std::move(*unknown)};
   const auto to = catalogue_data::first_address_of(*catalogue_data::find(number), *body);
@@ -23,12 +22,10 @@ tl::expected<void, refusal> simulated_client::round_trip(
   head.id = head.correlation = id.empty() ? fmt::format("{}-{}", name_, ++sent_) : std::move(id);
   head.time_ms = cluster_.calendar().now_ms();
   head.deadline_ms = head.time_ms + actors::client_options{}.deadline_ms;
-  const auto outcome = send_until_answered(head, number, body);
+  auto outcome = send_until_answered(head, number, body);
   if (!outcome.ok())
     return refuse(outcome.code, outcome.text);
-  if (!reply.ParseFromString(outcome.body))
-    return refuse(DAMAGED, fmt::format("The reply is not a valid {}.", reply.GetTypeName()));
-  return {};
+  return std::move(outcome.body);
 }
 
 answer simulated_client::send_until_answered(

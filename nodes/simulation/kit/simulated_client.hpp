@@ -19,10 +19,11 @@ public:
       name_{std::move(name)},
       is_stopped_{std::move(is_stopped)} {}
 
+  tl::expected<std::string, refusal> round_trip(
+    std::string id, uint32_t number,
+    std::shared_ptr<const google::protobuf::Message> body) override;
+
 private:
-  tl::expected<void, refusal> round_trip(std::string id, uint32_t number,
-                                         std::shared_ptr<const google::protobuf::Message> body,
-                                         google::protobuf::Message& reply) override;
   answer send_until_answered(const header& head, uint32_t number,
                              const std::shared_ptr<const google::protobuf::Message>& body);
 

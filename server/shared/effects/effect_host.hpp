@@ -24,7 +24,8 @@ public:
   /// `node` must outlive it.
   explicit effect_host(const nodes::task_host& node) noexcept : node_{&node} {}
 
-  /// A client that sends from this node, with `effect_message_timeout`.
+  /// A client that sends from this node, with `effect_message_timeout`. Unlike `client_of`, it
+  /// still works after a request to stop, so that an email that was sent can be recorded.
   std::unique_ptr<entity_client> client() const;
 
   /// Opens the whole cluster, for reading stored entities. Its waits end when `stop` says so.

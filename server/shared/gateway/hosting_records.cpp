@@ -5,6 +5,7 @@
 #include "messages/league/privacy/disclosure.hpp"
 #include "nodes/front/dispatch/gateway.hpp"
 #include "nodes/front/views/lookup_cache.hpp"
+#include "server/shared/reads/optional_reads.hpp"
 #include "server/shared/settings/league_settings.hpp"
 
 namespace touchline::server {
@@ -13,9 +14,9 @@ namespace {
 
 tl::expected<LeagueHosting, http_problem> look_up_terms(front::lookup_source& from,
                                                         const std::string& address) {
-  const auto ask = [&from](auto question) {
+  const auto ask = [&from]<class Message>(Message question) {
     from.depend_on_tenant(question.pyramid());
-    return from.ask(std::move(question)).reply;
+    return parse_reply<reply_of<Message>>(from.ask(std::move(question)).reply);
   };
   return actors::read_hosting_terms(pyramid_of_address(address), ask)
     .map_error([](const refusal& why) { return problem_of(why); });

@@ -16,13 +16,9 @@ namespace touchline::server {
 /// The body of an answer, or its refusal.
 template <class Reply>
 tl::expected<Reply, refusal> parse_reply(const answer& reply) {
-  Reply body;
   if (!reply.ok())
     return tl::unexpected{refusal{reply.code, reply.text}};
-  if (!body.ParseFromString(reply.body))
-    return tl::unexpected{
-      refusal{DAMAGED, "The reply to " + body.GetTypeName() + " could not be parsed."}};
-  return body;
+  return touchline::detail::reply_from_bytes<Reply>(reply.body);
 }
 
 /// A client for the server's own reads and previews.
