@@ -67,16 +67,13 @@ for (const [name, faultOf] of Object.entries(faults))
   test(`every gateway serves while a link ${name}`, async () => {
     const [from, to, resets] = faultOf(await cluster.leaderOf(0, [1, 2, 3]));
     cluster.breakLink(from, to, resets);
-    const [text] = await eventually(async () => {
-      const named = brokenLinksOf((await nodes()).find(x => x.node === from));
-      return named.length > 0 && named;
-    }, 'the link is named');
-    const relay = await linkMetric('relay', from, to);
     const [low, high] = [from, to].sort();
-    assert.equal(
-      text,
-      `the link between node ${low} and node ${high} is broken, so node ${relay} relays their traffic`
-    );
+    // Until the relay has connected, the report names no relay, or lacks the node that is cut off.
+    await eventually(async () => {
+      const [text] = (await nodes()).filter(x => x.node === from).flatMap(brokenLinksOf);
+      const relay = await linkMetric('relay', from, to);
+      return text === `the link between node ${low} and node ${high} is broken, so node ${relay} relays their traffic`;
+    }, 'the link and its relay are named');
     assert.equal(await linkMetric('up', from, to), 0);
     await checkService();
   });
