@@ -1,6 +1,6 @@
 // Elements as functions: div({class: 'card'}, 'text'). Text is always text, never markup.
 // @ts-nocheck
-import { Component, createElement, Fragment, render } from '../vendor/preact-11.2.0/preact.mjs';
+import { Component, createElement, Fragment, render } from '../vendor/preact-11.3.0/preact.mjs';
 
 export { Component, createElement as el, Fragment, render };
 
