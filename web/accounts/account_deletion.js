@@ -16,9 +16,14 @@ const texts = office.deleteAccount;
 export const canBeDeleted = account => !account.league && account.role !== 'OPERATOR';
 
 /**
+ * @typedef {{account: Api.AccountDetails, done: Function, cancel: () => void,
+ *   children?: any}} AccountDeletionProperties
+ */
+
+/**
  * Says what deleting does, and deletes. Properties: `account`, `done()` and `cancel()`. The children
  * say how to erase the person.
- * @extends {Component<{account: Api.AccountDetails, done: Function, cancel: () => void, children?: any}>}
+ * @extends {Component<AccountDeletionProperties>}
  */
 export class AccountDeletion extends Component {
   constructor(properties) {

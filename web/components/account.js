@@ -2,6 +2,10 @@
 // whoever asks for that.
 
 const key = 'touchline.token';
+
+/** @typedef {{account: string, token: string, id: string | null, stays: boolean}} Holder */
+
+/** @type {Holder | null} */
 let now = null;
 
 try {
@@ -10,13 +14,17 @@ try {
   now = null;
 }
 
-/** {account, token, id, stays}, or null. */
+/** The signed-in account and its token, or null. */
 export const holder = () => now;
 
 /** Whether the page runs from the home screen, where closing it would end a temporary sign-in. */
 export const isInstalled = () => matchMedia('(display-mode: standalone)').matches;
 
-/** `id` is what the token is revoked by, when it is known. */
+/**
+ * @param {string} account
+ * @param {string} token
+ * @param {string | null} id Identifies the token for revoking it. Null if it is not known.
+ */
 export function keep(account, token, id = null, stays = false) {
   forget();
   now = { account, token, id, stays };

@@ -9,7 +9,7 @@ import './texts/account.js';
 /** @param {any[]} more Is shown above the button. */
 export function accountCard(...more) {
   const words = texts.account;
-  const { account, stays } = holder();
+  const { account, stays } = /** @type {import('./account.js').Holder} */ (holder());
   const name = read(`/v1/accounts/${encodeURIComponent(account)}`).data?.name;
   const leave = () => {
     signOut();

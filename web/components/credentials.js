@@ -42,7 +42,7 @@ export async function postSecret(path, body, method = 'POST') {
  * @returns {Promise<{account: string, name: string}[]>} Empty once signed in. Otherwise the password
  *   fits these accounts, and the person must choose one.
  */
-export async function signIn(user, password, stays = holder()?.account === user && holder().stays, code = '') {
+export async function signIn(user, password, stays = holder()?.account === user && holder()?.stays, code = '') {
   const forHours = async hours => {
     const body = { password, lifetime_ms: hours * hour, ...(code && { code }) };
     try {

@@ -78,6 +78,7 @@ export const localeOf = () =>
 /** The language in the address, else the saved choice, else the first of the browser's that is on offer. */
 function wanted() {
   const asked = new URLSearchParams(location.search).get('language');
+  /** @type {string | null} */
   let chosen = null;
   try {
     chosen = localStorage.getItem(storageKey);

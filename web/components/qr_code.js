@@ -10,9 +10,11 @@ const quietZone = 4;
 /** @param {boolean[][]} rows */
 const outline = rows => rows.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : ''))).join('');
 
+/** @typedef {{text: string, label: string}} QrCodeProperties */
+
 /**
  * `label` is for screen readers. Show `text` in another way too, for people who cannot scan it.
- * @extends {Component<{text: string, label: string}>}
+ * @extends {Component<QrCodeProperties>}
  */
 export class QrCode extends Component {
   async componentDidMount() {

@@ -22,7 +22,9 @@ function appLink(account, key) {
   return `otpauth://totp/${issuer}:${encodeURIComponent(account)}?secret=${key}&issuer=${issuer}`;
 }
 
-/** @extends {Component<{account: string}>} */
+/** @typedef {{account: string}} SecondFactorCardProperties */
+
+/** @extends {Component<SecondFactorCardProperties>} */
 export class SecondFactorCard extends Component {
   /** @type {{key: string, isRemoving: boolean, codes: string[]}} */
   state = { key: '', isRemoving: false, codes: [] };

@@ -187,7 +187,9 @@ function sizeOf(cup, { rows, columns }) {
   };
 }
 
-/** @extends {Component<{cup: Api.Cup, isPreview?: boolean, stage?: number}>} */
+/** @typedef {{cup: Api.Cup, isPreview?: boolean, stage?: number}} RoundsProperties */
+
+/** @extends {Component<RoundsProperties>} */
 class Rounds extends Component {
   constructor(properties) {
     super(properties);

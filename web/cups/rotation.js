@@ -22,9 +22,11 @@ function pageStarts(cards, height) {
   return starts;
 }
 
+/** @typedef {{turn: number, kind: string, children?: any}} RotationProperties */
+
 /**
  * Its children are the cards. `turn` counts up.
- * @extends {Component<{turn: number, kind: string, children?: any}>}
+ * @extends {Component<RotationProperties>}
  */
 export class Rotation extends Component {
   state = { pages: 1 };

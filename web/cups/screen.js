@@ -75,7 +75,9 @@ function standingCards(cup) {
   return [outcomeCards(cup), tables(false), bracketCards(cup), tables(true)];
 }
 
-/** @extends {Component<{cup: Api.Cup}>} */
+/** @typedef {{cup: Api.Cup}} ScreenProperties */
+
+/** @extends {Component<ScreenProperties>} */
 export class Screen extends Component {
   state = { turn: 0, isPaused: false };
 

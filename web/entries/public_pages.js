@@ -34,7 +34,9 @@ function applicationFields(last) {
   ];
 }
 
-/** @extends {Component<{where: Where}>} */
+/** @typedef {{where: Where}} EnterPageProperties */
+
+/** @extends {Component<EnterPageProperties>} */
 export class EnterPage extends Component {
   constructor(properties) {
     super(properties);
@@ -101,9 +103,11 @@ export class EnterPage extends Component {
   }
 }
 
+/** @typedef {{code: string}} ApplicationProperties */
+
 /**
  * Opening the link changes nothing, because mail scanners open links too.
- * @extends {Component<{code: string}>}
+ * @extends {Component<ApplicationProperties>}
  */
 class Application extends Component {
   constructor(properties) {

@@ -92,7 +92,9 @@ export function ownRenewal(pyramid, own) {
   return data?.form?.open && teams.length > 0 ? { form: data.form, teams, isDue: teams.some(x => !x.answer) } : null;
 }
 
-/** @extends {Component<{form: Api.EntryForm, teams: Api.RenewalTeam[], isDue: boolean}>} */
+/** @typedef {{form: Api.EntryForm, teams: Api.RenewalTeam[], isDue: boolean}} RenewalCardProperties */
+
+/** @extends {Component<RenewalCardProperties>} */
 export class RenewalCard extends Component {
   constructor(properties) {
     super(properties);

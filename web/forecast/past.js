@@ -33,7 +33,9 @@ const chartOptions = teams => ({
   series: [{}, ...teams.map((x, i) => ({ label: x, stroke: colourOf(`--line-${i + 1}`), width: 2.5 }))]
 });
 
-/** @extends {Component<{where: any, rounds: number, teams: Api.Forecast_Team[]}>} */
+/** @typedef {{where: any, rounds: number, teams: Api.Forecast_Team[]}} TrendProperties */
+
+/** @extends {Component<TrendProperties>} */
 export class Trend extends Component {
   /** @type {{prize?: string}} */
   state = {};

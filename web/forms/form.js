@@ -22,9 +22,11 @@ import { today } from '../signed_in/weeks.js';
 const decidedToday = new Set(['table.adjust', 'team.withdraw']);
 
 /**
- * @extends {Component<{operation: any, preset: any, context: {league: any, teams: Api.TeamRef[],
- *   sponsors: Api.SponsorDetails[], matches: any[]}, done: Function, submit: any, isDestructive?: boolean, initial: any}>}
+ * @typedef {{operation: any, preset: any, context: {league: any, teams: Api.TeamRef[], sponsors: Api.SponsorDetails[],
+ *   matches: any[]}, done: Function, submit: any, isDestructive?: boolean, initial: any}} CatalogueFormProperties
  */
+
+/** @extends {Component<CatalogueFormProperties>} */
 export class CatalogueForm extends Component {
   constructor(properties) {
     super(properties);

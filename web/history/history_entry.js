@@ -53,9 +53,11 @@ function detailsOf(entry) {
   return lines.length > 0 && list;
 }
 
+/** @typedef {{entry: Api.HistoryEntry, context: any[]}} HistoryEntryProperties */
+
 /**
  * Properties: `entry`, a HistoryEntry; `context`, texts that stand below its sentence.
- * @extends {Component<{entry: Api.HistoryEntry, context: any[]}>}
+ * @extends {Component<HistoryEntryProperties>}
  */
 export class HistoryEntry extends Component {
   undo() {

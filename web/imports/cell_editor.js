@@ -58,7 +58,9 @@ function scopesOf({ rows, fields }, at, column, value) {
  * @property {() => void} close
  */
 
-/** @extends {Component<EditorProperties, {value: string, scope: string}>} */
+/** @typedef {{value: string, scope: string}} CellEditorState */
+
+/** @extends {Component<EditorProperties, CellEditorState>} */
 export class CellEditor extends Component {
   /** @param {EditorProperties} properties */
   constructor(properties) {

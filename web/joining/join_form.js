@@ -74,8 +74,13 @@ function storeClubs(where, clubs) {
 }
 
 /**
+ * @typedef {{where: any, season: Api.LeagueSeason, candidate: Candidate, done: Function,
+ *   cancel: Function}} JoinFormProperties
+ */
+
+/**
  * Properties: `where`, `season` (a LeagueSeason), `candidate`, `done(text)`, `cancel()`.
- * @extends {Component<{where: any, season: Api.LeagueSeason, candidate: Candidate, done: Function, cancel: Function}>}
+ * @extends {Component<JoinFormProperties>}
  */
 export class JoinForm extends Component {
   constructor(properties) {

@@ -35,7 +35,9 @@ function totalTile(balances, field) {
   return tile(texts.totals[field], amountText(total, balances), texts.clubCount(amounts.length), kind);
 }
 
-/** @extends {Component<{where: import('../shared/route.js').Where, balances: Api.ClubBalances}>} */
+/** @typedef {{where: import('../shared/route.js').Where, balances: Api.ClubBalances}} BalancesTabProperties */
+
+/** @extends {Component<BalancesTabProperties>} */
 export class BalancesTab extends Component {
   /** @param {string} open */
   opener(open) {

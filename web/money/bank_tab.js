@@ -19,7 +19,9 @@ const maxFileBytes = 1000000;
 const base64Of = async file =>
   btoa(Array.from(new Uint8Array(await file.arrayBuffer()), x => String.fromCharCode(x)).join(''));
 
-/** @extends {Component<Properties & {matches: Api.BankMatches, done: (text?: string) => void}>} */
+/** @typedef {Properties & {matches: Api.BankMatches, done: (text?: string) => void}} MatchesProperties */
+
+/** @extends {Component<MatchesProperties>} */
 class Matches extends Component {
   constructor(properties) {
     super(properties);

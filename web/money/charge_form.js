@@ -16,9 +16,11 @@ import { texts } from './texts/treasury.js';
 const someTeams = '*';
 
 /**
- * @extends {Component<{where: import('../shared/route.js').Where, balances: Api.ClubBalances,
- *   done: (text: string) => void, cancel: () => void}>}
+ * @typedef {{where: import('../shared/route.js').Where, balances: Api.ClubBalances, done: (text: string) => void,
+ *   cancel: () => void}} ChargeFormProperties
  */
+
+/** @extends {Component<ChargeFormProperties>} */
 export class ChargeForm extends Component {
   constructor(properties) {
     super(properties);

@@ -18,7 +18,9 @@ import { texts } from './texts/treasury.js';
  * @property {() => void} cancel
  */
 
-/** @extends {Component<Properties & {club: Api.ClubBalance, kind: string}>} */
+/** @typedef {Properties & {club: Api.ClubBalance, kind: string}} PaymentFormProperties */
+
+/** @extends {Component<PaymentFormProperties>} */
 export class PaymentForm extends Component {
   constructor(properties) {
     super(properties);
@@ -55,7 +57,9 @@ export class PaymentForm extends Component {
   }
 }
 
-/** @extends {Component<Properties & {club: Api.ClubBalance}>} */
+/** @typedef {Properties & {club: Api.ClubBalance}} ClubFineFormProperties */
+
+/** @extends {Component<ClubFineFormProperties>} */
 export class ClubFineForm extends Component {
   /** @param {this['props']} properties */
   render({ where, balances, club, done, cancel }, { team = club.team, amount = '', reason = '' }) {
@@ -83,7 +87,9 @@ export class ClubFineForm extends Component {
   }
 }
 
-/** @extends {Component<Properties & {entry: Api.MoneyEntry}>} */
+/** @typedef {Properties & {entry: Api.MoneyEntry}} ReversalFormProperties */
+
+/** @extends {Component<ReversalFormProperties>} */
 export class ReversalForm extends Component {
   /** @param {this['props']} properties */
   render({ where, entry, done, cancel }, { reason = '' }) {
@@ -104,7 +110,9 @@ export class ReversalForm extends Component {
   }
 }
 
-/** @extends {Component<Properties & {debtors: Api.ClubBalance[]}>} */
+/** @typedef {Properties & {debtors: Api.ClubBalance[]}} ReminderFormProperties */
+
+/** @extends {Component<ReminderFormProperties>} */
 export class ReminderForm extends Component {
   /** @param {Api.Reminder[]} reminders */
   outcome(reminders) {

@@ -70,7 +70,9 @@ class Proposals extends Component {
   }
 }
 
-/** @extends {Component<Properties & {rules: Api.DeskRules, competitions: Api.LeagueEntry[]}>} */
+/** @typedef {Properties & {rules: Api.DeskRules, competitions: Api.LeagueEntry[]}} TariffFormProperties */
+
+/** @extends {Component<TariffFormProperties>} */
 class TariffForm extends Component {
   constructor(properties) {
     super(properties);

@@ -20,9 +20,11 @@ import { texts } from './texts/treasury.js';
 
 const parts = { clubs: BalancesTab, bank: BankTab, fines: FinesTab, summary: SummaryTab, details: SettingsTab };
 
+/** @typedef {{where: Where}} OpeningProperties */
+
 /**
  * Gives new teams their references, and brings their earlier fines forward.
- * @extends {Component<{where: Where}>}
+ * @extends {Component<OpeningProperties>}
  */
 class Opening extends Component {
   async componentDidMount() {

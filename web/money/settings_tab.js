@@ -11,7 +11,9 @@ import { texts as all } from './texts/treasury.js';
 
 const texts = all.settings;
 
-/** @extends {Component<{where: import('../shared/route.js').Where, balances: Api.ClubBalances}>} */
+/** @typedef {{where: import('../shared/route.js').Where, balances: Api.ClubBalances}} SettingsTabProperties */
+
+/** @extends {Component<SettingsTabProperties>} */
 export class SettingsTab extends Component {
   constructor(properties) {
     super(properties);

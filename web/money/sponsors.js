@@ -32,9 +32,13 @@ const newSponsorKey = name =>
   ].join('-');
 
 /**
+ * @typedef {{division: DivisionView, deal?: Api.SponsorDetails, done: Function, cancel: Function,
+ *   currency: string}} SponsorFormProperties
+ */
+
+/**
  * Properties: `division`, `deal` (none for a new one), `currency`, `done(text)`, `cancel()`.
- * @extends {Component<{division: DivisionView, deal?: Api.SponsorDetails, done: Function, cancel: Function,
- *   currency: string}>}
+ * @extends {Component<SponsorFormProperties>}
  */
 class SponsorForm extends Component {
   constructor(properties) {
@@ -130,9 +134,11 @@ const termsOf = (deal, names) =>
     .filter(Boolean)
     .join(' · ');
 
+/** @typedef {{division: DivisionView}} SponsorsProperties */
+
 /**
  * Properties: `division`, a DivisionView.
- * @extends {Component<{division: DivisionView}>}
+ * @extends {Component<SponsorsProperties>}
  */
 export class Sponsors extends Component {
   constructor(properties) {

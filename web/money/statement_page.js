@@ -36,7 +36,9 @@ function tasksFor(club, entry) {
   ];
 }
 
-/** @extends {Component<{where: Where, statement: Api.ClubStatement, entry?: Api.MoneyEntry}>} */
+/** @typedef {{where: Where, statement: Api.ClubStatement, entry?: Api.MoneyEntry}} TasksProperties */
+
+/** @extends {Component<TasksProperties>} */
 class Tasks extends Component {
   /** @param {this['props']} properties */
   render({ where, statement, entry }, { open, saved = '' }) {

@@ -47,7 +47,9 @@ function tables(summary) {
   ];
 }
 
-/** @extends {Component<{where: import('../shared/route.js').Where, balances: Api.ClubBalances}>} */
+/** @typedef {{where: import('../shared/route.js').Where, balances: Api.ClubBalances}} SummaryTabProperties */
+
+/** @extends {Component<SummaryTabProperties>} */
 export class SummaryTab extends Component {
   constructor(properties) {
     super(properties);

@@ -17,9 +17,11 @@ import { texts } from './texts/club.js';
 
 const blank = { from: '', to: '', pitch: '', reason: '' };
 
+/** @typedef {{own: Team}} ClosuresCardProperties */
+
 /**
  * Properties: `own`, a Team.
- * @extends {Component<{own: Team}>}
+ * @extends {Component<ClosuresCardProperties>}
  */
 export class ClosuresCard extends Component {
   constructor(properties) {

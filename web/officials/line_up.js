@@ -57,9 +57,11 @@ function withRole(chosen, player, role) {
   return changed;
 }
 
+/** @typedef {{item: TeamMatch, isFolded?: boolean}} LineUpCardProperties */
+
 /**
  * Properties: `item`, a TeamMatch; and `isFolded`, to show the squad only after a tap.
- * @extends {Component<{item: TeamMatch, isFolded?: boolean}>}
+ * @extends {Component<LineUpCardProperties>}
  */
 export class LineUpCard extends Component {
   constructor(properties) {

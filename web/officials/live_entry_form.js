@@ -25,7 +25,9 @@ function namedPlayers(item, team) {
   return item.team === team ? playersFrom(lineUpOf(item), squadOf(item.where, team)) : null;
 }
 
-/** @extends {Component<{item: OwnMatch, team: string, isCard: boolean, close: () => void}>} */
+/** @typedef {{item: OwnMatch, team: string, isCard: boolean, close: () => void}} LiveEntryFormProperties */
+
+/** @extends {Component<LiveEntryFormProperties>} */
 export class LiveEntryForm extends Component {
   /** @type {HTMLElement | null} */
   title = null;

@@ -37,7 +37,9 @@ const entryRow = (item, entry) =>
     removeButton(texts.live.remove(entryText(entry)), () => removeEntry(item, entry))
   );
 
-/** @extends {Component<{item: OwnMatch, close: () => void}>} */
+/** @typedef {{item: OwnMatch, close: () => void}} LiveRecorderProperties */
+
+/** @extends {Component<LiveRecorderProperties>} */
 export class LiveRecorder extends Component {
   /** @type {HTMLElement | null} */
   element = null;

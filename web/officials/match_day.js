@@ -52,7 +52,9 @@ function Contacts({ item: { where, match, names } }) {
   );
 }
 
-/** @extends {Component<{item: OwnMatch}>} */
+/** @typedef {{item: OwnMatch}} MatchDayProperties */
+
+/** @extends {Component<MatchDayProperties>} */
 export class MatchDay extends Component {
   /** @param {this['props']} properties */
   render({ item }, { open = '' }) {

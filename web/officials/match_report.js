@@ -72,7 +72,7 @@ function firstDraft(item) {
 
 /**
  * @param {RefereedMatch} item
- * @param {object} body
+ * @param {{score?: Score} & Record<string, unknown>} body
  * @param {{score?: Score, goals: Partial<Api.Goal>[], cards: any[], text: string}} shown
  */
 function sendMatchReport(item, body, shown) {
@@ -103,12 +103,16 @@ export function acceptSavedResult(item, account) {
 }
 
 /**
+ * @typedef {{where: any, match: Api.Fixture, names: Map<string, string>, account?: any, score?: Score,
+ *   lineUps?: Api.LineUp[], squads?: Api.AccountMatches_Squad[], close: Function, hasCards: boolean,
+ *   sheet?: Api.MatchSheet, item?: LeagueMatch, isOvertaken?: boolean, onSent?: Function}} ReportFormProperties
+ */
+
+/**
  * Properties: `where`, `match`, `names`, `sheet`, `hasCards` and `close()`. A referee's form also has
  * their `account`, the `lineUps`, the `squads`, the recorded `goals`, and the `score` that they are reporting.
  * That score `isOvertaken` if it is unsent and a different result has arrived. `onSent()` is optional.
- * @extends {Movable<{where: any, match: Api.Fixture, names: Map<string, string>, account?: any, score?: Score,
- *   lineUps?: Api.LineUp[], squads?: Api.AccountMatches_Squad[], close: Function, hasCards: boolean,
- *   sheet?: Api.MatchSheet, item?: LeagueMatch, isOvertaken?: boolean, onSent?: Function}>}
+ * @extends {Movable<ReportFormProperties>}
  */
 export class ReportForm extends Movable {
   constructor(properties) {

@@ -65,9 +65,11 @@ function appointment(item) {
   ];
 }
 
+/** @typedef {{item: RefereedMatch, task?: string}} RefereeCardProperties */
+
 /**
  * Properties: `item`, a RefereedMatch; and `task`, as in `matchHeading`.
- * @extends {Movable<{item: RefereedMatch, task?: string}>}
+ * @extends {Movable<RefereeCardProperties>}
  */
 export class RefereeCard extends Movable {
   constructor(properties) {

@@ -47,7 +47,7 @@ export function RefereePage({ where }) {
       ),
       div(
         {},
-        el(Availability, { account: holder()?.account, pyramid: pyramidFor(where) }),
+        el(Availability, { account: /** @type {string} */ (holder()?.account), pyramid: pyramidFor(where) }),
         others.filter(isFinished).reverse().map(card)
       )
     ),

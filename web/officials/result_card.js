@@ -36,9 +36,11 @@ function statusText(item) {
   return reportsOf(item).theirs ? '' : words.waits(deadline);
 }
 
+/** @typedef {{item: TeamMatch, task?: string}} ResultCardProperties */
+
 /**
  * Properties: `item`, a TeamMatch; and `task`, as in `matchHeading`.
- * @extends {Movable<{item: TeamMatch, task?: string}>}
+ * @extends {Movable<ResultCardProperties>}
  */
 export class ResultCard extends Movable {
   constructor(properties) {

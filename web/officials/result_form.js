@@ -71,11 +71,15 @@ function sendReport(item, score, goals, cards, note) {
 }
 
 /**
+ * @typedef {{item: TeamMatch, score?: Api.Score, isScoreFixed?: boolean, changeScore?: any, submit: any,
+ *   done: Function, cancel: any}} ResultFormProperties
+ */
+
+/**
  * Properties: `item`, a TeamMatch; `score`, the score to start from; `submit(score)`, the button's
  * text; `done()`. Optional: `cancel()`; `isScoreFixed`, and then `changeScore`, the text of a button
  * that opens the score.
- * @extends {Movable<{item: TeamMatch, score?: Api.Score, isScoreFixed?: boolean, changeScore?: any, submit: any,
- *   done: Function, cancel: any}>}
+ * @extends {Movable<ResultFormProperties>}
  */
 export class ResultForm extends Movable {
   constructor(properties) {

@@ -9,7 +9,9 @@ import { texts } from './texts/match_day.js';
 
 const longestNumber = 30;
 
-/** @extends {Component<{account: string}>} */
+/** @typedef {{account: string}} SharedPhoneProperties */
+
+/** @extends {Component<SharedPhoneProperties>} */
 export class SharedPhone extends Component {
   get path() {
     return /** @type {const} */ (`/v1/accounts/${encodeURIComponent(this.props.account)}/phone`);

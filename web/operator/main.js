@@ -44,7 +44,7 @@ function Page() {
       { class: 'narrow' },
       heading(texts.account.title),
       accountCard(),
-      el(SecondFactorCard, { account: holder().account })
+      el(SecondFactorCard, { account: /** @type {import('../components/account.js').Holder} */ (holder()).account })
     );
   const [page = 'overview', ...more] = area === 'cluster' ? rest : [];
   return el(ClusterPage, {

@@ -25,10 +25,14 @@ import { DutiesForm } from './duty_fields.js';
 import { texts } from './texts/people.js';
 
 /**
+ * @typedef {{save: Function, done: Function, cancel: Function, submit?: string, nameLabel?: string,
+ *   isNameOptional?: boolean, person?: Api.AccountDetails, children?: any}} PersonFormProperties
+ */
+
+/**
  * Properties: those of `Form`, but `save` gets a Person. Optional: `person` to start from,
  * `nameLabel`, `isNameOptional`. Its children are further fields.
- * @extends {Component<{save: Function, done: Function, cancel: Function, submit?: string, nameLabel?: string,
- *   isNameOptional?: boolean, person?: Api.AccountDetails, children?: any}>}
+ * @extends {Component<PersonFormProperties>}
  */
 export class PersonForm extends Component {
   constructor(properties) {
@@ -76,8 +80,13 @@ const stateTag = x =>
     : span({ class: x.active ? 'tag good' : 'tag under-way' }, x.active ? texts.states.active : texts.states.invited);
 
 /**
+ * @typedef {{where: any, account: Api.AccountDetails, pyramid?: any, club?: Api.Club,
+ *   remark: any}} AccountRowProperties
+ */
+
+/**
  * Properties: `where`, `account`, and optionally `remark`, and the `club` of the league `pyramid`.
- * @extends {Component<{where: any, account: Api.AccountDetails, pyramid?: any, club?: Api.Club, remark: any}>}
+ * @extends {Component<AccountRowProperties>}
  */
 export class AccountRow extends Component {
   constructor(properties) {

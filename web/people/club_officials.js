@@ -29,9 +29,11 @@ import { texts } from './texts/people.js';
 export const officialsOf = (view, accounts) =>
   accounts.filter(x => !isUnclaimed(x) && view.teams.some(team => actsFor(x, team)));
 
+/** @typedef {{where: any, pyramid: any, view: ClubView, accounts: any}} ClubRowProperties */
+
 /**
  * Properties: `where`, `pyramid`, `view` (a ClubView), `accounts`.
- * @extends {Component<{where: any, pyramid: any, view: ClubView, accounts: any}>}
+ * @extends {Component<ClubRowProperties>}
  */
 class ClubRow extends Component {
   constructor(properties) {
@@ -117,9 +119,11 @@ function linkList(links) {
   );
 }
 
+/** @typedef {{pyramid: any, accounts: any, where: any, clubs: ClubView[]}} ClubOfficialsProperties */
+
 /**
  * Properties: `where`, `pyramid`, `clubs` (ClubViews), `accounts`.
- * @extends {Component<{pyramid: any, accounts: any, where: any, clubs: ClubView[]}>}
+ * @extends {Component<ClubOfficialsProperties>}
  */
 export class ClubOfficials extends Component {
   constructor(properties) {

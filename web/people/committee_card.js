@@ -9,9 +9,11 @@ import { AccountRow, linkPanel, PersonForm } from './account_row.js';
 import { competitionBoxes } from './duty_fields.js';
 import { texts as people } from './texts/people.js';
 
+/** @typedef {{where: any, pyramid: string, accounts: Api.AccountDetails[]}} CommitteeCardProperties */
+
 /**
  * The state's `duties` are those of the person being invited, or null while the form is closed.
- * @extends {Component<{where: any, pyramid: string, accounts: Api.AccountDetails[]}>}
+ * @extends {Component<CommitteeCardProperties>}
  */
 export class CommitteeCard extends Component {
   /** @param {string[]} duties */

@@ -43,7 +43,9 @@ export function competitionBoxes(where, choice) {
   );
 }
 
-/** @extends {Component<{where: any, account: Api.AccountDetails, done: Function, cancel: Function}>} */
+/** @typedef {{where: any, account: Api.AccountDetails, done: Function, cancel: Function}} DutiesFormProperties */
+
+/** @extends {Component<DutiesFormProperties>} */
 export class DutiesForm extends Component {
   /** @param {this['props']} properties */
   render({ where, account, done, cancel }, { duties = account.duties }) {

@@ -55,9 +55,11 @@ export function RetentionBanner({ where }) {
   );
 }
 
+/** @typedef {{people: Api.RetainedPerson[], where: any, extend: Function}} RetainedPeopleProperties */
+
 /**
  * The notices hold only IDs, so it asks for the names. Properties: `where`, `people`, `extend(id, months)`.
- * @extends {Component<{people: Api.RetainedPerson[], where: any, extend: Function}>}
+ * @extends {Component<RetainedPeopleProperties>}
  */
 class RetainedPeople extends Component {
   constructor(properties) {

@@ -11,7 +11,9 @@ import { adults, childrensAge, playersField, usualChoice } from './who_plays.js'
 
 /** @typedef {import('./who_plays.js').Edit} Edit */
 
-/** @extends {Component<{where: import('../shared/route.js').Competition, season: Api.LeagueSeason}>} */
+/** @typedef {{where: import('../shared/route.js').Competition, season: Api.LeagueSeason}} ChoicesCardProperties */
+
+/** @extends {Component<ChoicesCardProperties>} */
 export class ChoicesCard extends Component {
   /** `saving` has the choices that the list of leagues does not show yet. */
   state = { saving: /** @type {Record<string, Edit | undefined>} */ ({}), outcome: '', hasFailed: false };

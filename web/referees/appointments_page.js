@@ -26,9 +26,11 @@ loadStyle('/page/referees/appointments.css');
 
 /** @typedef {import('./matchday.js').MatchdayMatch} MatchdayMatch */
 
+/** @typedef {{matchday: Matchday, where: any, season: Api.LeagueSeason, date: string}} MatchdayFormProperties */
+
 /**
  * Properties: `where`, `season`, `matchday` and `date`. `draft` has the unsaved choices.
- * @extends {Component<{matchday: Matchday, where: any, season: Api.LeagueSeason, date: string}>}
+ * @extends {Component<MatchdayFormProperties>}
  */
 class MatchdayForm extends Component {
   state = { draft: new Map(), told: '', failed: '' };

@@ -12,8 +12,12 @@ import { administers } from '../signed_in/committee.js';
 /** @import { Matchday } from './matchday.js' */
 
 /**
+ * @typedef {{season: Api.LeagueSeason, choices: Map<any, any>, where: any, matchday: Matchday}} RefereeListProperties
+ */
+
+/**
  * Properties: `where`, `season`, `matchday`, and its `choices`.
- * @extends {Component<{season: Api.LeagueSeason, choices: Map<any, any>, where: any, matchday: Matchday}>}
+ * @extends {Component<RefereeListProperties>}
  */
 export class RefereeList extends Component {
   /** The account whose dates are shown. */

@@ -9,9 +9,11 @@ import { texts } from '../fixtures/texts/matches.js';
 
 /** @import { LeagueMatch } from '../fixtures/league_matches.js' */
 
+/** @typedef {{season: Api.LeagueSeason, item: LeagueMatch, hasClash: boolean}} MatchDetailsProperties */
+
 /**
  * Properties: `season`, `item` and `hasClash`, as for a MatchRow.
- * @extends {Component<{season: Api.LeagueSeason, item: LeagueMatch, hasClash: boolean}>}
+ * @extends {Component<MatchDetailsProperties>}
  */
 export class MatchDetails extends Component {
   state = { isAppointing: false };

@@ -32,10 +32,12 @@ function reveal(form) {
   form?.scrollIntoView({ block: 'nearest' });
 }
 
+/** @typedef {{close?: any, item: LeagueMatch, season: Api.LeagueSeason, typed?: any}} MatchMenuProperties */
+
 /**
  * Properties: `season`, the LeagueSeason; `item`, a LeagueMatch. In a list also `close()`;
  * `part`, the form that is open at first; and `typed`, a score that is not saved yet.
- * @extends {Component<{close?: any, item: LeagueMatch, season: Api.LeagueSeason, typed?: any}>}
+ * @extends {Component<MatchMenuProperties>}
  */
 export class MatchMenu extends Component {
   constructor(properties) {

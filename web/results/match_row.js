@@ -38,10 +38,14 @@ let currentRow = null;
 export const typedLeague = () => currentRow?.props.item.division.where.league ?? '';
 
 /**
+ * @typedef {{item: LeagueMatch, position: number, season: Api.LeagueSeason, hasClash: boolean,
+ *   isLinked: boolean}} MatchRowProperties
+ */
+
+/**
  * Properties: `season`, the LeagueSeason; `item`, a LeagueMatch; `position` of its division in the
  * league, from 0; `hasClash`; `isLinked` if the address names this match.
- * @extends {Component<{item: LeagueMatch, position: number, season: Api.LeagueSeason, hasClash: boolean,
- *   isLinked: boolean}>}
+ * @extends {Component<MatchRowProperties>}
  */
 export class MatchRow extends Component {
   constructor(properties) {

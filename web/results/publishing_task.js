@@ -22,7 +22,9 @@ async function saveAnswers(answers) {
   return partly.ok ? refused(texts.upgrading(answers.some(x => x.published))) : partly;
 }
 
-/** @extends {Component<{open: Api.LeagueEntry[], season: Api.LeagueSeason}>} */
+/** @typedef {{open: Api.LeagueEntry[], season: Api.LeagueSeason}} WhoPlaysFormProperties */
+
+/** @extends {Component<WhoPlaysFormProperties>} */
 class WhoPlaysForm extends Component {
   state = { edits: /** @type {import('../publishing/who_plays.js').Edits} */ ({}) };
 

@@ -29,9 +29,11 @@ function teamsWithoutReport({ division, match }) {
   return ['home', 'away'].filter(side => !report?.[side]).map(side => match[side]);
 }
 
+/** @typedef {{item: LeagueMatch}} RemindClubsProperties */
+
 /**
  * Property: `item`, a LeagueMatch. Shows nothing unless its result is overdue and email is on.
- * @extends {Component<{item: LeagueMatch}>}
+ * @extends {Component<RemindClubsProperties>}
  */
 export class RemindClubs extends Component {
   constructor(properties) {

@@ -59,9 +59,11 @@ function queue(command) {
   return { ok: true };
 }
 
+/** @typedef {{item: LeagueMatch, close: Function, typed: any}} ResultFormProperties */
+
 /**
  * Also takes `typed`, a score that is not saved yet.
- * @extends {Component<{item: LeagueMatch, close: Function, typed: any}>}
+ * @extends {Component<ResultFormProperties>}
  */
 export class ResultForm extends Component {
   constructor(properties) {
@@ -135,7 +137,9 @@ export class ResultForm extends Component {
   }
 }
 
-/** @extends {Component<{item: LeagueMatch, close: Function}>} */
+/** @typedef {{item: LeagueMatch, close: Function}} WalkoverFormProperties */
+
+/** @extends {Component<WalkoverFormProperties>} */
 export class WalkoverForm extends Component {
   constructor(properties) {
     super(properties);
@@ -183,9 +187,11 @@ export class WalkoverForm extends Component {
   }
 }
 
+/** @typedef {{item: LeagueMatch, close: Function, rearrange: Function, outcome?: string}} AbandonFormProperties */
+
 /**
  * Also takes `outcome`, the one chosen at first, and `rearrange()`, called for a replay.
- * @extends {Component<{item: LeagueMatch, close: Function, rearrange: Function, outcome?: string}>}
+ * @extends {Component<AbandonFormProperties>}
  */
 export class AbandonForm extends Component {
   constructor(properties) {
@@ -231,9 +237,11 @@ export class AbandonForm extends Component {
 const ownGoal = '*';
 const otherPlayer = '+';
 
+/** @typedef {{item: LeagueMatch, close: Function}} ScorersFormProperties */
+
 /**
  * Scorers are chosen from the squads, so that a player has one spelling, or typed.
- * @extends {Component<{item: LeagueMatch, close: Function}>}
+ * @extends {Component<ScorersFormProperties>}
  */
 export class ScorersForm extends Component {
   constructor(properties) {

@@ -87,9 +87,11 @@ function reportTask(item, report) {
   );
 }
 
+/** @typedef {{item: LeagueMatch, request: Api.FixtureRequest, all: LeagueMatch[]}} RequestWarningsProperties */
+
 /**
  * The clashes that approving a request would cause.
- * @extends {Component<{item: LeagueMatch, request: Api.FixtureRequest, all: LeagueMatch[]}>}
+ * @extends {Component<RequestWarningsProperties>}
  */
 class RequestWarnings extends Component {
   constructor(properties) {

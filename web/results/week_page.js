@@ -133,9 +133,13 @@ function Attention({ where, season, divisions, all, otherWeeks }) {
 }
 
 /**
+ * @typedef {{where: any, season: Api.LeagueSeason, divisions: DivisionView[], date: any,
+ *   items: LeagueMatch[]}} MatchdayProperties
+ */
+
+/**
  * One date's matches, by division.
- * @extends {Component<{where: any, season: Api.LeagueSeason, divisions: DivisionView[], date: any,
- *   items: LeagueMatch[]}>}
+ * @extends {Component<MatchdayProperties>}
  */
 class Matchday extends Component {
   constructor(properties) {

@@ -35,9 +35,11 @@ import { usualMeetings } from '../shared/result_rules.js';
 /** The most divisions that the server drafts together. */
 const mostDrafted = 64;
 
+/** @typedef {{where: any, season: Api.LeagueSeason, confirming: Function}} RolloverProperties */
+
 /**
  * Properties: `where`; `season`, a LeagueSeason that is over; `confirming(isConfirming)`.
- * @extends {Component<{where: any, season: Api.LeagueSeason, confirming: Function}>}
+ * @extends {Component<RolloverProperties>}
  */
 export class Rollover extends Component {
   constructor(properties) {

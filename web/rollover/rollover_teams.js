@@ -50,10 +50,14 @@ const issueNotice = (issue, season) =>
   );
 
 /**
+ * @typedef {{place: Function, plan: Api.RolloverPlan, placements: any[],
+ *   season: Api.LeagueSeason & {focus?: string}}} RolloverTeamsProperties
+ */
+
+/**
  * Properties: `season`, the LeagueSeason; `plan`, the RolloverPlan; `placements`; and
  * `place(placements)`, which previews them and gives the outcome.
- * @extends {Component<{place: Function, plan: Api.RolloverPlan, placements: any[],
- *   season: Api.LeagueSeason & {focus?: string}}>}
+ * @extends {Component<RolloverTeamsProperties>}
  */
 export class RolloverTeams extends Component {
   constructor(properties) {

@@ -128,8 +128,13 @@ function savedNotice(done, where) {
 }
 
 /**
+ * @typedef {{own: DivisionView, table: Api.LeagueTable, all: DivisionView[],
+ *   calendar: Api.Calendar}} RulesFormProperties
+ */
+
+/**
  * Properties: `own` and `all` divisions, the `table` of its own, and the `calendar`.
- * @extends {Component<{own: DivisionView, table: Api.LeagueTable, all: DivisionView[], calendar: Api.Calendar}>}
+ * @extends {Component<RulesFormProperties>}
  */
 class RulesForm extends Component {
   constructor(properties) {

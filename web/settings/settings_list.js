@@ -18,7 +18,12 @@ function isFound({ title, detail, keywords }, query) {
     .every(word => text.includes(word));
 }
 
-/** @extends {Component<{where: import('../signed_in/league_season.js').Where, season: Api.LeagueSeason | null}>} */
+/**
+ * @typedef {{where: import('../signed_in/league_season.js').Where,
+ *   season: Api.LeagueSeason | null}} SettingsListProperties
+ */
+
+/** @extends {Component<SettingsListProperties>} */
 export class SettingsList extends Component {
   state = { query: '', league: '' };
 

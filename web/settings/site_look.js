@@ -27,7 +27,9 @@ async function smallPicture(file) {
   return png.length * 0.75 <= most ? png : canvas.toDataURL('image/jpeg', 0.85).split(',')[1];
 }
 
-/** @extends {SiteSender<{site: Api.Site, joined?: string[]}>} */
+/** @typedef {{site: Api.Site, joined?: string[]}} SiteLookProperties */
+
+/** @extends {SiteSender<SiteLookProperties>} */
 export class SiteLook extends SiteSender {
   /** @param {object} fields Of site.update. */
   change(fields) {

@@ -13,9 +13,11 @@ const words = texts.site;
 /** @param {{league: string}} where */
 const peopleRules = where => read(`${leagueOf(where)}hidden-people`).data;
 
+/** @typedef {{site: Api.Site, joined: string[], teams: Api.TeamRef[]}} HiddenPeopleProperties */
+
 /**
  * More properties: `site`, and `teams`, whose players can be hidden.
- * @extends {SiteSender<{site: Api.Site, joined: string[], teams: Api.TeamRef[]}>}
+ * @extends {SiteSender<HiddenPeopleProperties>}
  */
 export class HiddenPeople extends SiteSender {
   /** @param {string} people */
@@ -98,9 +100,11 @@ export class HiddenPeople extends SiteSender {
   }
 }
 
+/** @typedef {{joined: string[]}} StruckTextsProperties */
+
 /**
  * Removes a published reason or ground, and lists the texts that were removed.
- * @extends {SiteSender<{joined: string[]}>}
+ * @extends {SiteSender<StruckTextsProperties>}
  */
 export class StruckTexts extends SiteSender {
   /** @param {SubmitEvent & {currentTarget: HTMLFormElement}} event */

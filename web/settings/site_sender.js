@@ -6,10 +6,12 @@ import { leagueOf } from '../signed_in/catalogue.js';
 import { failureText } from '../signed_in/failure.js';
 import { texts } from '../signed_in/texts/office.js';
 
+/** @typedef {{where: import('../shared/route.js').Competition}} SiteSenderProperties */
+
 /**
  * `joined` has the keys of the leagues that are joined with its league.
  * @template {{joined?: string[]}} Properties
- * @extends {Component<{where: import('../shared/route.js').Competition} & Properties>}
+ * @extends {Component<SiteSenderProperties & Properties>}
  */
 export class SiteSender extends Component {
   constructor(properties) {

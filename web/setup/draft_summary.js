@@ -24,9 +24,11 @@ export const requestDraft = (pyramid, season, body) =>
     body: { ...body, seed: parseInt(drawKey().slice(0, 8), 16) }
   });
 
+/** @typedef {{list: Api.FixtureListGenerate, name: string}} DivisionDraftProperties */
+
 /**
  * One division's draft. Its matches are drawn only when asked for, as there may be thousands.
- * @extends {Component<{list: Api.FixtureListGenerate, name: string}>}
+ * @extends {Component<DivisionDraftProperties>}
  */
 class DivisionDraft extends Component {
   round(name, names) {

@@ -47,7 +47,9 @@ function remember(work) {
   }
 }
 
-/** @extends {Component<{existing: Api.LeagueEntry | undefined}>} */
+/** @typedef {{existing: Api.LeagueEntry | undefined}} SetupProperties */
+
+/** @extends {Component<SetupProperties>} */
 class Setup extends Component {
   constructor(properties) {
     super(properties);

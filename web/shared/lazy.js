@@ -131,9 +131,10 @@ export function loadOffice() {
   if (!asked.yet) {
     asked.yet = true;
     // What it asks for first comes meanwhile.
-    if (holder()) {
+    const signedIn = holder();
+    if (signedIn) {
       read('/openapi.json');
-      read(`/v1/accounts/${encodeURIComponent(holder().account)}`);
+      read(`/v1/accounts/${encodeURIComponent(signedIn.account)}`);
     }
     const code = loadSignedInTexts().then(loaders.office);
     loadPage(() => Promise.all([code, loadStyle('/page/signed_in/office.css')])).then(

@@ -49,9 +49,11 @@ class LinkRequest extends Component {
   }
 }
 
+/** @typedef {{code: string}} ConfirmationProperties */
+
 /**
  * Opening the link changes nothing, because mail scanners open links too.
- * @extends {Component<{code: string}>}
+ * @extends {Component<ConfirmationProperties>}
  */
 class Confirmation extends Component {
   constructor(properties) {

@@ -38,10 +38,12 @@ function keysMatching(divisions, query) {
     .map(x => x.league);
 }
 
+/** @typedef {{divisions: Findable[], first: any, draw: Function}} DivisionFinderProperties */
+
 /**
  * Properties: `divisions`; `first`, the key of the one to start with; and `draw(shown)`. The state
  * has the keys that were found, so that a division stays while it is being renamed.
- * @extends {Component<{divisions: Findable[], first: any, draw: Function}>}
+ * @extends {Component<DivisionFinderProperties>}
  */
 export class DivisionFinder extends Component {
   /** @param {this['props']} properties */

@@ -67,9 +67,14 @@ function details(where, x) {
 }
 
 /**
+ * @typedef {{where: any,
+ *   candidate: {team: string} & (Api.Registration | (Api.LinedPlayer & Partial<Api.Registration>))
+ * }} PlayerDecisionProperties
+ */
+
+/**
  * Properties: `where`, and `candidate`, a Candidate.
- * @extends {Component<{where: any, candidate: {team: string} & (Api.Registration | (Api.LinedPlayer &
- *   Partial<Api.Registration>))}>}
+ * @extends {Component<PlayerDecisionProperties>}
  */
 export class PlayerDecision extends Component {
   /** @type {{form: '' | 'reject' | 'dispense', reason: string}} */

@@ -41,9 +41,13 @@ const playerLine = (number, name, details, ...more) =>
   );
 
 /**
+ * @typedef {{path: string, player: Api.Player, hasWages: boolean, done: Function, cancel: Function,
+ *   squad: Api.Player[]}} PlayerFormProperties
+ */
+
+/**
  * Properties: `path` of the team's players, `player` (none for a new one), `hasWages`, `done(text)`, `cancel()`.
- * @extends {Component<{path: string, player: Api.Player, hasWages: boolean, done: Function, cancel: Function,
- *   squad: Api.Player[]}>}
+ * @extends {Component<PlayerFormProperties>}
  */
 class PlayerForm extends Component {
   constructor(properties) {

@@ -9,9 +9,11 @@ import { texts } from './texts/registrations.js';
 /** A longer list opens on request, so that whole squads do not bury the other tasks. */
 const mostShownAtOnce = 3;
 
+/** @typedef {{where: any, registrations: Api.Registration[]}} TeamRegistrationsProperties */
+
 /**
  * Properties: `where`, and the team's undecided `registrations`.
- * @extends {Component<{where: any, registrations: Api.Registration[]}>}
+ * @extends {Component<TeamRegistrationsProperties>}
  */
 export class TeamRegistrations extends Component {
   constructor(properties) {

@@ -17,7 +17,7 @@ import { texts } from './texts/teams.js';
 export class DivisionDraftForm extends Component {
   constructor(properties) {
     super(properties);
-    /** @type {{start: string, end: string, meetings: number, draft: Api.ScheduleDraft}} */
+    /** @type {{start: string, end: string, meetings: number, draft: Api.ScheduleDraft | null}} */
     this.state = { start: '', end: '', meetings: 2, draft: null };
   }
 
@@ -39,9 +39,10 @@ export class DivisionDraftForm extends Component {
     });
   }
 
-  accept() {
+  /** @param {Api.ScheduleDraft} draft */
+  accept(draft) {
     const { season, division } = this.props;
-    const [list] = this.state.draft.lists;
+    const [list] = draft.lists;
     const moves = movesOf(division.entry.division, season.league.divisions);
     return storeFixtures(division.where, { ...list, rules: { ...list.rules, ...moves } });
   }
@@ -71,7 +72,7 @@ export class DivisionDraftForm extends Component {
     return el(
       Form,
       {
-        save: () => (draft ? this.accept() : this.draft(calendar)),
+        save: () => (draft ? this.accept(draft) : this.draft(calendar)),
         done: answer => (draft ? finish() : this.setState({ draft: answer })),
         submit: draft ? texts.acceptFixtures : setupTexts.draft.make,
         cancel: close

@@ -53,7 +53,7 @@ export function saveGround(where, ground, fields) {
       where,
       (x, joined) => saveGround(where, x, joined)
     );
-  return command('PATCH', `${groundsPath(where)}/${encodeURIComponent(ground_id)}`, {
+  return command('PATCH', `${groundsPath(where)}/${encodeURIComponent(/** @type {string} */ (ground_id))}`, {
     ground: fields,
     mask: Object.keys(fields),
     revision

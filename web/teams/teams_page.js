@@ -51,7 +51,9 @@ const datesLink = (where, season) => divisionsOf(season).some(x => x.fixtures.so
 /** @param {Api.LeagueSeason} season */
 const hasOnlyCups = season => divisionsOf(season).length === 0;
 
-/** @extends {Component<{where: any, season: Api.LeagueSeason, teams: LeagueTeam[], tab: any}>} */
+/** @typedef {{where: any, season: Api.LeagueSeason, teams: LeagueTeam[], tab: any}} TabProperties */
+
+/** @extends {Component<TabProperties>} */
 class Tab extends Component {
   constructor(properties) {
     super(properties);

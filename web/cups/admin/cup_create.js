@@ -32,9 +32,11 @@ import { texts } from './texts/cups.js';
 
 const words = texts.creation;
 
+/** @typedef {{teams: LeagueTeam[], season: Api.LeagueSeason, calendar: Api.Calendar}} CreateCupFormProperties */
+
 /**
  * Properties: `season`, the LeagueSeason; its `teams`, a list of LeagueTeam; its `calendar`.
- * @extends {Component<{teams: LeagueTeam[], season: Api.LeagueSeason, calendar: Api.Calendar}>}
+ * @extends {Component<CreateCupFormProperties>}
  */
 export class CreateCupForm extends Component {
   constructor(properties) {

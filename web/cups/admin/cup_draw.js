@@ -62,9 +62,11 @@ export const earlyMeetings = (title, meetings) =>
     ul({}, ...meetings.map((x, i) => li({ key: i }, phraseText(x.phrase, x.text))))
   );
 
+/** @typedef {import('./cup_forms.js').CupFormContext & {stage: Api.CupStage, isByHand?: boolean}} DrawFormProperties */
+
 /**
  * Properties: those of a CupFormContext; the CupStage `stage`; `isByHand`.
- * @extends {Component<import('./cup_forms.js').CupFormContext & {stage: Api.CupStage, isByHand?: boolean}>}
+ * @extends {Component<DrawFormProperties>}
  */
 export class DrawForm extends Component {
   constructor(properties) {

@@ -35,9 +35,11 @@ const dayCard = where =>
     )
   );
 
+/** @typedef {{season: Api.LeagueSeason, where: any, cup: Api.Cup}} CupPageProperties */
+
 /**
  * Properties: `where`; `season`, the LeagueSeason; `cup`, the Cup.
- * @extends {Component<{season: Api.LeagueSeason, where: any, cup: Api.Cup}>}
+ * @extends {Component<CupPageProperties>}
  */
 export class CupPage extends Component {
   constructor(properties) {

@@ -51,7 +51,9 @@ function dateLabels(stage, { groups }, rules) {
   return [words.date, ...(rules.format === 'REPLAY' ? numbered(rules.replays || 1, words.replay) : [])];
 }
 
-/** @extends {Component<import('./cup_forms.js').CupFormContext & {stage: Api.CupStage}>} */
+/** @typedef {import('./cup_forms.js').CupFormContext & {stage: Api.CupStage}} RoundFormProperties */
+
+/** @extends {Component<RoundFormProperties>} */
 export class RoundForm extends Component {
   constructor(properties) {
     super(properties);

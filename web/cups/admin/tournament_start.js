@@ -52,10 +52,14 @@ function summaryOf(cup) {
 }
 
 /**
+ * @typedef {{season?: Api.LeagueSeason, teams?: import('../../signed_in/league_teams.js').LeagueTeam[],
+ *   onSave?: () => void}} TournamentFormProperties
+ */
+
+/**
  * Without `season` and `teams`, it also creates a league for the tournament. `onSave` is called before
  * anything is stored.
- * @extends {Component<{season?: Api.LeagueSeason, teams?: import('../../signed_in/league_teams.js').LeagueTeam[],
- *   onSave?: () => void}>}
+ * @extends {Component<TournamentFormProperties>}
  */
 export class TournamentForm extends Component {
   /** @type {{edits: Record<string, any>}} Only what was changed, so that the defaults follow the teams. */

@@ -39,7 +39,9 @@ function RemovalForm({ where, form, close }) {
   );
 }
 
-/** @extends {Component<{where: Where}>} */
+/** @typedef {{where: Where}} EntriesPageProperties */
+
+/** @extends {Component<EntriesPageProperties>} */
 export class EntriesPage extends Component {
   constructor(properties) {
     super(properties);

@@ -24,9 +24,11 @@ import { texts } from './texts/notices.js';
 const longestTitle = 100;
 const longestText = 4000;
 
+/** @typedef {{notice?: Api.Notice, save: Function, done: Function, cancel: Function}} NoticeFormProperties */
+
 /**
  * Properties: `notice`, which is absent for a new one; `save(fields)`, `done` and `cancel`.
- * @extends {Component<{notice?: Api.Notice, save: Function, done: Function, cancel: Function}>}
+ * @extends {Component<NoticeFormProperties>}
  */
 class NoticeForm extends Component {
   constructor(properties) {

@@ -151,9 +151,13 @@ async function subscribe(source) {
   await sendCancellations();
   for (const { id, name, subject } of topicsOf(source)) {
     const account = subject.key ? undefined : holder()?.account;
-    const session = account && (holder().id ?? undefined);
+    const session = account && (holder()?.id ?? undefined);
     if (isCurrent(receipts()[id], account, session)) continue;
-    const reply = await call('subscription', { endpoint, ...keys, language, ...subject }, account && headers());
+    const reply = await call(
+      'subscription',
+      { endpoint, ...keys, language, ...subject },
+      account ? headers() : undefined
+    );
     const { receipt, renewal, detail } = reply.body;
     if (receipt) {
       forgetCancellation(receipt);
