@@ -290,7 +290,7 @@ describe('cups', () => {
   });
 
   it('a result is overturned, and undoing that from History asks again', async () => {
-    let cup = await cupNamed('Senior Cup');
+    const cup = await cupNamed('Senior Cup');
     if (cup.stages[1].ready_to_draw) await api('POST', cup.path + '/cup/draws', {});
     const finalists = x => [x.stages[1].ties[0].home.team, x.stages[1].ties[0].away.team];
     const [semi] = cup.list.fixtures;
@@ -298,7 +298,7 @@ describe('cups', () => {
     await press(page, 'Overturn result');
     await fill(page, { 'Awarded to': nameIn(cup, semi.away) });
     await press(page, 'Award match', 'Confirm change');
-    cup = await cupNamed('Senior Cup', x => finalists(x).includes(semi.away));
+    await cupNamed('Senior Cup', x => finalists(x).includes(semi.away));
     await open(page, 'History');
     await press(page.locator('.history-entry').first(), 'Undo');
     await cupNamed('Senior Cup', x => finalists(x).includes(semi.home));

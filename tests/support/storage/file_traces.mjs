@@ -101,9 +101,8 @@ export function tracesInBytes(bytes, words, name = 'bytes') {
  * @returns {string[]}
  */
 export function tracesIn(folder, words) {
-  // Without `withFileTypes`, Node.js 18 takes a socket for a folder.
   const paths = statSync(folder).isDirectory()
-    ? readdirSync(folder, { recursive: true, withFileTypes: true }).map((entry) => join(entry.parentPath, entry.name))
+    ? readdirSync(folder, { recursive: true }).map((name) => join(folder, name))
     : [folder];
   return paths
     .filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile())
