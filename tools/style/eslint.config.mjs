@@ -14,15 +14,6 @@ const faults = {
   eqeqeq: 'error'
 };
 
-// Debian 12 has Node.js 18, which lacks these.
-const newerThanNode18 = [
-  ...['toSorted', 'toReversed', 'toSpliced', 'with', 'isWellFormed', 'toWellFormed'].map(property => ({ property })),
-  { object: 'Array', property: 'fromAsync' },
-  { object: 'Map', property: 'groupBy' },
-  { object: 'Object', property: 'groupBy' },
-  { object: 'Promise', property: 'withResolvers' }
-].map(entry => ({ ...entry, message: 'Node.js 18 does not have it.' }));
-
 export default [
   { ignores: ['**/vendor/**'] },
   { files: ['web/**/*.js'], languageOptions: { globals: globals.browser }, rules: faults },
@@ -37,10 +28,6 @@ export default [
     files: ['bench/**/*.mjs', 'tests/**/*.mjs', 'tools/**/*.mjs'],
     // Some of their functions are run by the browser.
     languageOptions: { globals: { ...globals.node, ...globals.browser } },
-    rules: {
-      ...faults,
-      'no-restricted-globals': ['error', { name: 'crypto', message: 'In Node.js 18, import it from node:crypto.' }],
-      'no-restricted-properties': ['error', ...newerThanNode18]
-    }
+    rules: faults
   }
 ];
