@@ -80,7 +80,7 @@ std::string time_text(int64_t ms) {
   auto day = floor<days>(time);
   year_month_day date{day};
   hh_mm_ss clock{time - day};
-  char text[40];
+  char text[64];
   std::snprintf(text, sizeof text, "%04d-%02u-%02u %02ld:%02ld:%02lld.%03lld",
                 static_cast<int>(date.year()), static_cast<unsigned>(date.month()),
                 static_cast<unsigned>(date.day()), static_cast<long>(clock.hours().count()),

@@ -75,7 +75,7 @@ tl::expected<void, refusal> check_division_parts(entity_access& access,
   size_t parts = 0;
   for (const auto& key : keys) {
     stored_seasons stored{access, key};
-    parts += stored.is_empty() ? 0 : 1;
+    parts += stored.is_empty() ? 0U : 1U;
     if (continues(season, stored))
       question.alternatives.push_back(key);
     if (const auto& failure = stored.failure())

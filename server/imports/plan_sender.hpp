@@ -13,7 +13,7 @@ namespace touchline::server {
 
 struct sending_tools {
   season_client& client;
-  pace& pace;
+  server::pace& pace;
   progress& display;
   /// May be empty. Once it returns true, no more results are sent.
   std::function<bool()> stop;

@@ -62,12 +62,12 @@ std::string league_changed_by(const front::exchange& x) {
   return std::string{pyramid_of(key)};
 }
 
+} // namespace
+
 struct storage_estimate {
   uint64_t bytes = 0;
   int64_t measured_ms = 0;
 };
-
-} // namespace
 
 struct write_gate::storage_estimates : actors::recent_table<storage_estimate> {
   storage_estimates() : recent_table{max_storage_estimates} {}

@@ -29,7 +29,7 @@ public:
   }
 
   void set(const StreamEnd& end) {
-    added_ += find(end.address()) ? 0 : 1;
+    added_ += find(end.address()) ? 0U : 1U;
     changed_[stream_hash(end.address())] = end.position();
   }
 

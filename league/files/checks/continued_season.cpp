@@ -48,7 +48,7 @@ bool has_room_for(const std::vector<plain_match>& file, const stored_season& sea
   for (const auto& x : season.matches) {
     teams.insert({x.home, x.away});
     listed[{x.home, x.away}] += x.is_off ? 0 : 1;
-    played[{x.home, x.away}] += x.result ? 1 : 0;
+    played[{x.home, x.away}] += x.result ? 1U : 0U;
   }
   const auto last = span_of(season.matches).last;
   std::size_t known_teams = 0;

@@ -125,7 +125,7 @@ private:
     const auto surplus = view_.rows_where([&](const planned_row& x) {
       const auto is_surplus
         = x.stored ? is_further_meeting(x) : meet(x.match) > allowed && !x.match.is_off;
-      lost += is_surplus && (x.stored || plan_.season.is_complete) ? 1 : 0;
+      lost += is_surplus && (x.stored || plan_.season.is_complete) ? 1U : 0U;
       return is_surplus;
     });
     const auto duplicates

@@ -31,7 +31,7 @@ team_records records_of(const checked_plan& view) {
   for (const auto& x : view.after)
     for (const auto& [own, other] : {std::tie(x.home, x.away), std::tie(x.away, x.home)}) {
       ++out[own].matches;
-      out[own].goalless += x.result == score{} ? 1 : 0;
+      out[own].goalless += x.result == score{} ? 1U : 0U;
       out[own].opponents.insert(other);
     }
   for (const auto& x : view.plan.rows)

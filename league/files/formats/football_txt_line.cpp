@@ -183,7 +183,7 @@ std::string_view leading_date(std::string_view line) {
   const auto parts = pieces_of(word, "./-");
   auto end = first + 1;
   if ((is_month(word) && is_day(words[end])) || (is_day(word) && is_month(words[end])))
-    end += whole_number(words[end + 1]) >= earliest_match_year ? 2 : 1;
+    end += whole_number(words[end + 1]) >= earliest_match_year ? 2U : 1U;
   else if (parts.size() < 2 || !is_digit(word.back())
            || !(is_month(parts[0]) || (parts.size() == 3 && is_digit(word.front()))))
     return {};

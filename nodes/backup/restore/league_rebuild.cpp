@@ -174,7 +174,7 @@ private:
     if (entity.is_wanted && part.first() > state.position() + 1) {
       // For `cover_lost_records`. The notes have no other use for this table.
       marks_->put_dead_letter(state.address(), part.SerializeAsString());
-      out_.incomplete += state.records() > 0 ? 1 : 0;
+      out_.incomplete += state.records() > 0 ? 1U : 0U;
     }
     return false;
   }
@@ -182,7 +182,7 @@ private:
   outcome bury(copied_entity& entity, const storage::tombstone& x) {
     if (entity.is_wanted) {
       out_.records -= entity.state.records();
-      out_.deleted += entity.state.is_deleted() && entity.state.records() == 0 ? 0 : 1;
+      out_.deleted += entity.state.is_deleted() && entity.state.records() == 0 ? 0U : 1U;
       league_->put_tombstone(x.address, x.position, x.bytes);
       // Archiving erases the hidden rows when it finds a record at the tombstone's position.
       if (entity.state.records() > 0 && x.position > entity.state.position())
@@ -464,7 +464,7 @@ private:
       league_->erase_row(storage::table::snapshots, storage::key_buffer{address}.view());
       league_->clear_deadline(address);
       --out_.entities;
-      out_.deleted += tombstone ? 1 : 0;
+      out_.deleted += tombstone ? 1U : 0U;
     }
     note(*entity);
     return league_.commit().and_then([this] { return marks_.commit(); });

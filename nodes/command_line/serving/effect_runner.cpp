@@ -41,6 +41,13 @@ private:
   bool is_done_ = false;
 };
 
+/// Several effects can share a job.
+std::string job_subject(uint32_t effect, const std::string& work) {
+  return std::to_string(effect) + ' ' + work;
+}
+
+} // namespace
+
 struct hosted_effect {
   hosted_effect(job_retries& its_job, const std::string& name, bool has_services)
     : job{its_job},
@@ -53,13 +60,6 @@ struct hosted_effect {
   const bool uses_services;
   effect_threads threads;
 };
-
-/// Several effects can share a job.
-std::string job_subject(uint32_t effect, const std::string& work) {
-  return std::to_string(effect) + ' ' + work;
-}
-
-} // namespace
 
 /// The dispatcher can still call it after `close`, when it does nothing.
 class effect_runner::executor final : public actors::effect_executor {

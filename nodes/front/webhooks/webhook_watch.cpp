@@ -64,7 +64,7 @@ void webhook_watch::show_metrics(caf::actor_system& system) const {
   for (const auto& [key, feed] : feeds_)
     for (const auto& [name, x] : feed.webhooks) {
       if (x.status.pause() == WebhookStatus::NOT_PAUSED)
-        retrying += x.status.failures() > 0 ? 1 : 0;
+        retrying += x.status.failures() > 0 ? 1U : 0U;
       else if (x.status.pause() != WebhookStatus::BY_OWNER)
         ++stopped;
     }

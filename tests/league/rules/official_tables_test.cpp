@@ -69,7 +69,7 @@ std::vector<fs::path> files_below(const fs::path& folder, const std::string& ext
 }
 
 // Each file is read once for the whole suite.
-const season_file& read_season(const fs::path& file) {
+[[gnu::no_dangling]] const season_file& read_season(const fs::path& file) {
   static std::map<fs::path, season_file> known;
   const auto [found, is_new] = known.try_emplace(file);
   if (is_new) {

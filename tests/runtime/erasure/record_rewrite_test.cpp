@@ -37,7 +37,7 @@ const person_query wren{"u12", {"oak.1"}};
 size_t traces_of(const storage::store& store, std::string_view text) {
   size_t found = 0;
   const auto search = [&](std::string_view bytes) {
-    found += bytes.find(text) == std::string_view::npos ? 0 : 1;
+    found += bytes.find(text) == std::string_view::npos ? 0U : 1U;
     return true;
   };
   const auto addresses = addresses_with(store, "").value();

@@ -43,7 +43,7 @@ template <class Context>
 class lone_context {
 public:
   using state = typename Context::state;
-  using decision = decision<typename Context::event>;
+  using decision = touchline::decision<typename Context::event>;
 
   const state& now() const noexcept { return state_; }
 

@@ -20,7 +20,7 @@ struct counted_store final : read_channel {
     for (uint64_t i = 0; i < count; ++i) {
       const auto address = kind + '/' + std::to_string(i);
       batch.append(address, 1, "record");
-      own += actors::partition_of(address, 2) == 0 ? 1 : 0;
+      own += actors::partition_of(address, 2) == 0 ? 1U : 0U;
     }
     BOOST_TEST_REQUIRE(store.commit({&batch, 1}).has_value());
     return own;
