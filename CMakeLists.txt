@@ -1,12 +1,12 @@
-cmake_minimum_required(VERSION 3.25)
-if(CMAKE_SOURCE_DIR STREQUAL CMAKE_CURRENT_SOURCE_DIR)
-  include(cmake/compiler.cmake)
-endif()
+cmake_minimum_required(VERSION 4.4)
 project(touchline VERSION 0.5.0 LANGUAGES C CXX)
+include(cmake/compiler.cmake)
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+# There are no modules, and looking for them would preprocess every source once more.
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 
@@ -51,6 +51,7 @@ include(runtime_boundary)
 # What an application links: the public headers, and the runtime with its own headers and CAF's out of sight.
 add_library(touchline_api INTERFACE)
 add_library(Touchline::touchline ALIAS touchline_api)
+# The public headers stay C++20, because released applications are built as that.
 target_compile_features(touchline_api INTERFACE cxx_std_20)
 target_link_libraries(touchline_api INTERFACE touchline_runtime_protos tl::expected
   $<LINK_ONLY:$<LINK_LIBRARY:WHOLE_ARCHIVE,touchline_hot_runtime>> $<LINK_ONLY:touchline_allocator>)

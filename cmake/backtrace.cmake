@@ -1,12 +1,15 @@
-# touchline_backtrace: libbacktrace, which gives stack traces their function names. Debian's GCC comes with it. Without it, stack
-# traces have offsets for addr2line.
+# touchline_backtrace: libbacktrace, which gives stack traces their function names. Debian's GCC comes with it, but not every
+# other build of GCC does. Without it, stack traces have offsets for addr2line.
 execute_process(COMMAND ${CMAKE_CXX_COMPILER} -print-file-name=libbacktrace.a
   OUTPUT_VARIABLE backtrace_library OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
-file(REAL_PATH ${backtrace_library} backtrace_library)
+if(NOT IS_ABSOLUTE ${backtrace_library})
+  set(backtrace_library /usr/lib/gcc/${CMAKE_LIBRARY_ARCHITECTURE}/12/libbacktrace.a)
+endif()
+cmake_path(NORMAL_PATH backtrace_library)
 cmake_path(GET backtrace_library PARENT_PATH backtrace_folder)
 
 if(EXISTS ${backtrace_library} AND EXISTS ${backtrace_folder}/include/backtrace.h)
-  # The header is copied, because the others in its folder are not for Clang.
+  # The header is copied, because the others in its folder belong to one compiler.
   configure_file(${backtrace_folder}/include/backtrace.h ${PROJECT_BINARY_DIR}/backtrace/backtrace.h COPYONLY)
   add_library(touchline_backtrace STATIC IMPORTED GLOBAL)
   set_target_properties(touchline_backtrace PROPERTIES

@@ -1,13 +1,8 @@
-# Chooses the compilers, unless CXX or CMAKE_CXX_COMPILER names one. Read before project().
-#
-# Clang keeps the templates of a precompiled header instantiated, where GCC instantiates them again for each source.
-if(NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX})
-  find_program(TOUCHLINE_CLANG clang++-19)
-  if(TOUCHLINE_CLANG)
-    set(CMAKE_CXX_COMPILER ${TOUCHLINE_CLANG} CACHE FILEPATH "The C++ compiler")
-    if(NOT CMAKE_C_COMPILER AND NOT DEFINED ENV{CC})
-      string(REPLACE "clang++" clang clang_for_c ${TOUCHLINE_CLANG})
-      set(CMAKE_C_COMPILER ${clang_for_c} CACHE FILEPATH "The C compiler")
-    endif()
-  endif()
+# Checks the compiler. Touchline is built and tested with GCC; Clang is for the fuzzers, and needs GCC's C++ library too.
+set(oldest_GNU 16)
+set(oldest_Clang 22)
+set(oldest ${oldest_${CMAKE_CXX_COMPILER_ID}})
+if(NOT oldest OR CMAKE_CXX_COMPILER_VERSION VERSION_LESS oldest)
+  message(FATAL_ERROR "Touchline needs GCC ${oldest_GNU} or later, but ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_ID} "
+    "${CMAKE_CXX_COMPILER_VERSION}. Put a newer g++ first in PATH, or name it in CXX, and configure with --fresh.")
 endif()

@@ -6,7 +6,7 @@
 # FILES are relative to FOLDER. The same files give the same source. With GZIP each file is there compressed as well, unless that
 # saves nothing. With ESBUILD the page loads packed files; its sources are there to be read. A page with a service_worker.js can
 # be installed: see version_page.cmake.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 # Sets OUT to the declaration of SYMBOL, which holds the bytes of FILE. The assembler reads the file, because CMake needs many
 # seconds to write megabytes as literals.

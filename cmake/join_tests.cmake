@@ -3,7 +3,7 @@
 #   cmake -D OUTPUT=actors_0.cpp -D TESTS="tests/league/actors/squad_test.cpp;..." -P join_tests.cmake
 #
 # The headers that they include come first, outside of the namespaces.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 set(headers)
 set(suites "")

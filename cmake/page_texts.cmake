@@ -1,7 +1,7 @@
 # Prepares the page's texts for browsers. embed_page.cmake includes it, and tests run it:
 #
 #   cmake -D FOLDER=web -D OUTPUT=copy -P page_texts.cmake
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 # Sets OUT to the text of FILE. Fails unless it is a JSON object.
 function(read_texts file out)

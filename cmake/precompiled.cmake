@@ -10,8 +10,8 @@
 #   league_test   league and Boost.Test, not optimised
 #
 # Not CLI11: its global objects would be compiled with every source, two seconds each, and made again at every start.
-set(touchline_library_headers <cmake/precompiled_algorithm.hpp>
-  <tl/expected.hpp> <array> <atomic> <charconv> <chrono> <cmath> <condition_variable> <deque> <filesystem> <fstream>
+set(touchline_library_headers <tl/expected.hpp>
+  <algorithm> <array> <atomic> <charconv> <chrono> <cmath> <condition_variable> <deque> <filesystem> <fstream>
   <functional> <iostream> <map> <memory> <mutex> <numeric> <optional> <set> <shared_mutex> <span> <sstream> <string> <thread>
   <unordered_map> <variant> <vector>)
 set(touchline_standard_headers ${touchline_library_headers} <cmake/precompiled_json.hpp>)
@@ -42,11 +42,11 @@ foreach(set context league league_test)
   set(touchline_${set}_links touchline_league_messages)
 endforeach()
 
-set(touchline_test_options $<$<CONFIG:Release>:-O0> -DBOOST_TEST_DYN_LINK=)
+# GCC uses a precompiled header only with the macros that it was compiled with, and Boost's target defines the last two.
+set(touchline_test_options $<$<CONFIG:Release>:-O0> -DBOOST_TEST_DYN_LINK= -DBOOST_ALL_NO_LIB -DBOOST_UNIT_TEST_FRAMEWORK_DYN_LINK)
 set(touchline_league_test_options ${touchline_test_options})
 
-# GCC 12 warns about strings of its own library once their headers are precompiled, because it forgets that they are system
-# headers.
+# GCC warns about its own library once the headers are precompiled, because it forgets that they are system headers.
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   set(touchline_precompiled_warnings -Wno-array-bounds -Wno-maybe-uninitialized -Wno-restrict -Wno-stringop-overflow
     -Wno-stringop-overread)

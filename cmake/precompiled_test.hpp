@@ -8,6 +8,12 @@
 #include <regex>
 #include <string>
 
+// GCC warns about each BOOST_TEST with a message, and takes a batch's fixtures for a header's.
+#ifndef __clang__
+#pragma GCC diagnostic ignored "-Wconversion"
+#pragma GCC diagnostic ignored "-Wsubobject-linkage"
+#endif
+
 namespace touchline::precompiled {
 
 inline void instantiate_assertions(const nlohmann::json& value, const std::string& text) {

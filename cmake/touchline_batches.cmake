@@ -1,20 +1,20 @@
 # Batches: sources that are compiled together, at one level of optimisation (docs/adr/0085-build-time.md).
 #
 #   hot    -O2. Whatever handles each message, request or simulated match, and the solvers
-#   warm   -O1 with little inlining. Work that somebody waits for now and then, such as an import
-#   cold   -O0. Code that only passes things on or waits, such as commands and settings
+#   warm   -O1. Work that somebody waits for now and then, such as an import
+#   cold   -Og. Code that only passes things on or waits, such as commands and settings
 #
 # Most of a source's time goes to headers and templates that its neighbours need too. The price is that private names must differ
-# within a batch, and that an edit compiles its whole batch: keep each one below 30 seconds (tools/build-times).
+# within a batch, and that an edit compiles its whole batch: keep each one below a minute (tools/build-times).
 
-# The levels reuse headers that were precompiled at -O2, which other compilers refuse. These optimise everything.
-if(CMAKE_CXX_COMPILER STREQUAL TOUCHLINE_CLANG AND (CMAKE_BUILD_TYPE STREQUAL Release OR TOUCHLINE_SANITIZE))
-  set(touchline_warm_options -O1 -mllvm -inline-threshold=25 -mllvm -inlinehint-threshold=25)
-  # The address sanitizer needs the markers to find a use after the end of a scope.
-  if(NOT TOUCHLINE_SANITIZE)
-    list(APPEND touchline_warm_options -Xclang -disable-lifetime-markers)
+# All levels use the same precompiled headers, which Clang refuses. It optimises everything.
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND (CMAKE_BUILD_TYPE STREQUAL Release OR TOUCHLINE_SANITIZE))
+  set(touchline_warm_options -O1)
+  set(touchline_cold_options -Og)
+  # -O2 implies these, and GCC ignores a header that was precompiled with other machine options.
+  if(CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
+    add_compile_options(-munroll-only-small-loops -mvzeroupper)
   endif()
-  set(touchline_cold_options -O0 -Xclang -fno-validate-pch)
 endif()
 
 # touchline_level(TARGET LEVEL): compiles all sources of a target at a level.

@@ -34,10 +34,12 @@ endif()
 add_compile_options(-ffp-contract=off)
 
 add_library(touchline_warnings INTERFACE)
-target_compile_options(touchline_warnings INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion
-  -Wnon-virtual-dtor -Wold-style-cast -Woverloaded-virtual -Wimplicit-fallthrough)
+target_compile_options(touchline_warnings INTERFACE -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wnon-virtual-dtor
+  -Wold-style-cast -Woverloaded-virtual -Wimplicit-fallthrough)
+# GCC's -Wshadow also objects to a parameter or a variable that has the name of a member.
+target_compile_options(touchline_warnings INTERFACE $<IF:$<CXX_COMPILER_ID:GNU>,-Wshadow=local,-Wshadow>)
 # Warnings stop the compiler that the tests are run with. Another one's must not keep anybody from building.
-if(CMAKE_CXX_COMPILER STREQUAL TOUCHLINE_CLANG)
+if(PROJECT_IS_TOP_LEVEL AND CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 17)
   target_compile_options(touchline_warnings INTERFACE -Werror)
 endif()
 

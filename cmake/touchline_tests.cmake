@@ -133,8 +133,6 @@ function(touchline_tests program)
     math(EXPR first "${first} + ${at_a_time}")
   endwhile()
   touchline_program_of_tests(${program} SOURCES ${joined} ${test_SOURCES} LINKS ${test_LINKS})
-  # A fixture in an anonymous namespace looks to GCC as if it came from a header.
-  target_compile_options(${program} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
   if(test_NEEDS)
     add_dependencies(${program} ${test_NEEDS})
   endif()

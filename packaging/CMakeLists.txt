@@ -1,6 +1,9 @@
 # What is installed, and the Debian package of it. "cmake --install build --prefix PREFIX" and tools/package need the program alone.
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME server)
 install(TARGETS touchline RUNTIME DESTINATION bin)
+# The program needs its compiler's C++ library, which is newer than that of Debian 12. install.cmake puts it in this folder.
+set_target_properties(touchline PROPERTIES INSTALL_RPATH $ORIGIN/../lib/touchline BUILD_WITH_INSTALL_RPATH ON)
+install(FILES licences/gcc.txt DESTINATION share/doc/touchline)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/data DESTINATION share/touchline)
 install(FILES touchline.bash DESTINATION share/bash-completion/completions RENAME touchline)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/ DESTINATION share/doc/touchline)
@@ -9,6 +12,8 @@ install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION share/doc/touchline RENA
 # The rest has paths in it that follow from the prefix, which is known when it is installed.
 install(CODE "
   set(source [[${PROJECT_SOURCE_DIR}]])
+  set(compiler [[${CMAKE_CXX_COMPILER}]])
+  set(strip [[${CMAKE_STRIP}]])
   set(program [[$<TARGET_FILE:touchline>]])")
 install(SCRIPT install.cmake)
 

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Functions for the scripts that pack the archive and the image. Both bundle this Debian's libraries unchanged.
+# Functions for the scripts that pack the archive and the image. Both bundle this Debian's libraries unchanged, and the compiler's.
 # shellcheck source=setup/common.sh
 . "$(dirname -- "${BASH_SOURCE[0]}")/../setup/common.sh"
 
@@ -13,6 +13,8 @@ export SOURCE_DATE_EPOCH
 
 work=$(mktemp -d)
 trap 'rm -rf -- "$work"' EXIT
+
+compiler_libraries='/lib(stdc\+\+|gcc_s)\.so\.[0-9]+$'
 
 # libraries_of PROGRAM: the paths of its dynamic loader and all its shared libraries.
 libraries_of() {
@@ -33,7 +35,7 @@ packages_owning() {
 # bundled_packages PROGRAM: the Debian packages from which copy_libraries and copy_system_data take files.
 bundled_packages() {
   local libraries
-  mapfile -t libraries < <(libraries_of "$1")
+  mapfile -t libraries < <(libraries_of "$1" | grep -vE "$compiler_libraries")
   packages_owning "${libraries[@]}"
   printf '%s\n' ca-certificates libc-bin ncurses-base tzdata
 }
@@ -41,6 +43,7 @@ bundled_packages() {
 # copy_libraries PROGRAM FOLDER
 copy_libraries() {
   libraries_of "$1" | xargs -d '\n' install -D -m 644 -t "$2"
+  find "$2" -maxdepth 1 | grep -E "$compiler_libraries" | xargs -d '\n' strip --strip-debug
   chmod 755 "$2/ld-linux-x86-64.so.2"
 }
 

@@ -1,4 +1,5 @@
-# Installs what has paths in it: `source` is the project, `program` the one that was built.
+# Installs what has paths in it: `source` is the project, `program` the one that was built, and `compiler` and `strip` the
+# programs that built it.
 #
 # Below /usr, configuration and data are in /etc and /var, else below the prefix.
 set(prefix ${CMAKE_INSTALL_PREFIX})
@@ -17,6 +18,18 @@ function(write file text)
   file(WRITE $ENV{DESTDIR}${file} "${text}")
   file(CHMOD $ENV{DESTDIR}${file} PERMISSIONS OWNER_READ OWNER_WRITE GROUP_READ WORLD_READ)
 endfunction()
+
+file(MAKE_DIRECTORY $ENV{DESTDIR}${prefix}/lib/touchline)
+foreach(name libstdc++.so.6 libgcc_s.so.1)
+  execute_process(COMMAND ${compiler} -print-file-name=${name}
+    OUTPUT_VARIABLE library OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+  set(copy $ENV{DESTDIR}${prefix}/lib/touchline/${name})
+  message(STATUS "Installing: ${copy}")
+  # A running server must keep the file that it has loaded.
+  file(REMOVE ${copy})
+  execute_process(COMMAND ${strip} --strip-debug -o ${copy} ${library} COMMAND_ERROR_IS_FATAL ANY)
+  file(CHMOD ${copy} PERMISSIONS OWNER_READ OWNER_WRITE GROUP_READ WORLD_READ)
+endforeach()
 
 # What an administrator has changed stays; a package has rules of its own for it.
 if(DEFINED ENV{DESTDIR} OR NOT EXISTS ${etc}/touchline.conf)

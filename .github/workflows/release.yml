@@ -25,8 +25,21 @@ jobs:
         run: |
           apt-get update
           apt-get upgrade --yes
-          apt-get install --yes --no-install-recommends ca-certificates git
+          apt-get install --yes --no-install-recommends bzip2 ca-certificates curl git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v2
+      # Without their dependencies, so that the compiler uses Debian's headers and libraries.
+      - name: Install GCC and CMake, which are too old in Debian 12
+        run: |
+          micromamba create --yes --prefix /opt/gcc --channel conda-forge --no-deps binutils_impl_linux-64 ld_impl_linux-64 \
+            {gcc_impl,gxx_impl,libgcc-devel,libstdcxx-devel}_linux-64=16 libgcc=16 libstdcxx=16
+          micromamba create --yes --prefix /opt/cmake --channel conda-forge cmake=4.4
+          ln -s /opt/cmake/bin/{cmake,cpack,ctest} /usr/local/bin/
+          for names in cc:gcc c++:g++; do
+            printf '#!/bin/sh\nexec /opt/gcc/bin/x86_64-conda-linux-gnu-%s --sysroot=/ %s "$@"\n' "${names#*:}" \
+              '-B/usr/lib/x86_64-linux-gnu -idirafter /usr/include/x86_64-linux-gnu' >"/usr/local/bin/${names%:*}"
+            chmod +x "/usr/local/bin/${names%:*}"
+          done
       - uses: actions/checkout@v4
         with:
           persist-credentials: false

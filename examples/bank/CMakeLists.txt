@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(bank CXX)
 
 # Already there if this folder is part of a project that fetched Touchline.

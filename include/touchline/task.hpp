@@ -36,57 +36,19 @@ struct task_state final : actors::pollable {
   std::function<std::optional<task_value<T>>()> source;
 };
 
-#if defined(__GNUC__) && !defined(__clang__) && __GNUC__ < 13
-
-/// If a coroutine without local variables awaits in a condition, g++ 12.2 puts the condition at the
-/// start of its frame, where a handle expects the resume and destroy functions. They are still just
-/// before the promise, so a stand-in frame can forward one call to them.
-inline std::coroutine_handle<> usable_handle(std::coroutine_handle<> coroutine,
-                                             const void* promise) {
-  using function = void (*)(void*);
-  struct stand_in {
-    function resume;
-    function destroy;
-    void* frame;
-    const function* real;
-
-    static void forward(void* self, int index) {
-      const std::unique_ptr<stand_in> owned{static_cast<stand_in*>(self)};
-      owned->real[index](owned->frame);
-    }
-  };
-  const auto* real = static_cast<const function*>(promise) - 2;
-  if (real == coroutine.address())
-    return coroutine;
-  return std::coroutine_handle<>::from_address(
-    new stand_in{[](void* x) { stand_in::forward(x, 0); }, [](void* x) { stand_in::forward(x, 1); },
-                 coroutine.address(), real});
-}
-
-#else
-
-inline std::coroutine_handle<> usable_handle(std::coroutine_handle<> coroutine, const void*) {
-  return coroutine;
-}
-
-#endif
-
 template <class T>
 class task_awaiter {
 public:
-  task_awaiter(std::shared_ptr<task_state<T>> state, const void* promise)
-    : state_{std::move(state)},
-      promise_{promise} {}
+  explicit task_awaiter(std::shared_ptr<task_state<T>> state) : state_{std::move(state)} {}
 
   bool await_ready() const { return state_->poll(); }
   void await_suspend(std::coroutine_handle<> coroutine) const {
-    actors::workflow_context::current().suspend(usable_handle(coroutine, promise_), state_);
+    actors::workflow_context::current().suspend(coroutine, state_);
   }
   T await_resume() const { return static_cast<T>(*state_->value); }
 
 private:
   std::shared_ptr<task_state<T>> state_;
-  const void* promise_;
 };
 
 template <class T>
@@ -100,7 +62,7 @@ public:
   /// Only tasks can be awaited, because nothing else can be replayed.
   template <class Result>
   task_awaiter<Result> await_transform(const task<Result>& awaited) const {
-    return task_awaiter<Result>{awaited.state(), this};
+    return task_awaiter<Result>{awaited.state()};
   }
 
 protected:

@@ -4,9 +4,9 @@ channels:
   - conda-forge
   - nodefaults
 dependencies:
-  - clang
-  - clangxx
-  - cmake >=3.25
+  - clang >=22
+  - clangxx >=22
+  - cmake >=4.4
   - curl
   - mold
   - ninja

@@ -85,11 +85,11 @@ NR == FNR { changed[$0]; order[++files] = $0; next }
   build = directory = $0
   gsub(/^ *"directory": "|",$/, "", build)
 }
-# clang-tidy is another version of Clang, so it cannot use the build's precompiled headers, warnings or tuning.
+# clang-tidy is not the build's compiler, so it cannot use the build's precompiled headers, warnings or tuning.
 /^ *"command":/ {
   command = $0
-  gsub(/( -Xclang)? -include(-pch)?( -Xclang)? [^ ]*cmake_pch[^ ]*|( -Xclang)? -f(no-)?pch-[^ ]*/, "", command)
-  gsub(/ -W[^ ]*| --param=[^ ]*| -mllvm [^ ]*/, "", command)
+  gsub(/ -include [^ ]*cmake_pch[^ ]*| -fpch-[^ ]*/, "", command)
+  gsub(/ -W[^ ]*| --param=[^ ]*| -munroll-only-small-loops/, "", command)
 }
 # Generated sources have no include path into the project.
 /^ *"file":/ && command ~ / -I/ {

@@ -24,8 +24,7 @@ export class ShiftedClock {
     const library = path.join(folder, 'shifted_clock.so');
     if (!existsSync(library)) {
       const source = fileURLToPath(new URL('shifted_clock.c', import.meta.url));
-      const compiler = existsSync('/usr/bin/clang-19') ? 'clang-19' : 'cc';
-      execFileSync(compiler, ['-shared', '-fPIC', '-O1', '-o', library, source]);
+      execFileSync('cc', ['-shared', '-fPIC', '-O1', '-o', library, source]);
     }
     this.file = path.join(mkdtempSync(path.join(folder, 'clock-')), 'error');
     writeFileSync(this.file, new BigInt64Array(1));

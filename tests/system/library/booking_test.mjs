@@ -13,7 +13,7 @@ import { attempt, Project, skip, succeed, useCompilerCache } from './project.mjs
 const ids = [1, 2, 3];
 const password = 'correct horse battery staple\n';
 
-/** Without the workaround in touchline/task.hpp, g++ 12.2 cannot resume or destroy this coroutine. */
+/** A coroutine without local variables that awaits in a condition, which compilers have got wrong. */
 const withoutLocals = `
 task<result_of_call<Sell>> await_in_condition(task<result_of_call<Sell>> sale) {
   if (!co_await sale)

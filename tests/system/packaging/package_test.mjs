@@ -43,6 +43,7 @@ test('the package has what a Debian package has', { skip: missing && `no ${missi
   );
   const expected = {
     './usr/bin/touchline': '-rwxr-xr-x root/root',
+    './usr/lib/touchline/libstdc++.so.6': '-rw-r--r-- root/root',
     './etc/touchline/touchline.conf': '-rw-r--r-- root/root',
     './var/lib/touchline/': 'drwxr-xr-x root/root',
     './usr/lib/systemd/system/touchline.service': '-rw-r--r-- root/root',

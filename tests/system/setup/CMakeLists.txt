@@ -1,6 +1,6 @@
 # The scripts that prepare tests and read what is new, run as a user would.
 foreach(suite compiler_cache progress test_targets check check_lint covered_paths last_passed levels release_check source_download
-    sanitize test_costs)
+    sanitize test_costs toolchain)
   touchline_add_test(${suite}_script_test ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test ${CMAKE_BINARY_DIR})
   set_tests_properties(${suite}_script_test PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77)
   touchline_schedule_test(${suite}_script_test "")
