@@ -3,7 +3,7 @@
 set(CMAKE_CXX_COMPILER_LAUNCHER ${PROJECT_SOURCE_DIR}/setup/compile)
 # Precompiled headers that ccache can look into.
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
-  add_compile_options("SHELL:-Xclang -fno-pch-timestamp")
+  add_compile_options("SHELL:-Xclang -fno-pch-timestamp" --include=${PROJECT_SOURCE_DIR}/setup/caf_for_clang.hpp)
 else()
   add_compile_options(-fpch-preprocess)
 endif()
