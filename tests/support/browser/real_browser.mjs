@@ -1,17 +1,17 @@
 // Chromium as a person's browser, and what a test watches in it: which hosts are asked, what the
 // browser complains about, how accessible a page is.
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import os from 'node:os';
 import path from 'node:path';
-import { fasterAxe } from './axe_source.mjs';
 import { ReusableTab } from './reusable_tab.mjs';
 import { textFaults } from './text_faults.mjs';
 
 const binary = process.env.TOUCHLINE_BINARY_DIR;
 const fetched = createRequire(path.join(binary, 'page-test', 'package.json'));
 const { chromium } = fetched('playwright-core');
+const axeScript = readFileSync(fetched.resolve('axe-core/axe.min.js'), 'utf8');
 
 /** Screenshots are left there for people to look at. */
 export const pictures = path.join(binary, 'page-screenshots');
@@ -165,7 +165,7 @@ const colourRules = { type: 'rule', values: ['color-contrast', 'link-in-text-blo
 
 /** What axe finds wrong with a page, a sentence each. */
 export async function violationsOf(page, runOnly = everyRule) {
-  if (await page.evaluate(() => !window.axe)) await page.evaluate(fasterAxe);
+  if (await page.evaluate(() => !window.axe)) await page.evaluate(axeScript);
   return page.evaluate(async rules => {
     const found = await window.axe.run(document, { runOnly: rules, resultTypes: ['violations'] });
     return found.violations.map(x => `${x.id}: ${x.nodes[0].html}`);
