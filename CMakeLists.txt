@@ -24,6 +24,9 @@ if(TOUCHLINE_MOLD)
   add_link_options(-fuse-ld=mold)
 endif()
 
+# Snapshots and views are kept while the build id stays the same. Not every compiler asks for one.
+add_link_options(LINKER:--build-id)
+
 include(precompiled)          # touchline_precompiled(): headers that are compiled once
 include(touchline_catalogue)  # touchline_catalogue(): an application's messages
 include(touchline_library)    # touchline_library(): one library for each layer
@@ -55,6 +58,7 @@ add_library(Touchline::touchline ALIAS touchline_api)
 target_compile_features(touchline_api INTERFACE cxx_std_20)
 target_link_libraries(touchline_api INTERFACE touchline_runtime_protos tl::expected
   $<LINK_ONLY:$<LINK_LIBRARY:WHOLE_ARCHIVE,touchline_hot_runtime>> $<LINK_ONLY:touchline_allocator>)
+target_link_options(touchline_api INTERFACE LINKER:--build-id)
 add_library(touchline_test_kit INTERFACE)
 add_library(Touchline::testing ALIAS touchline_test_kit)
 target_link_libraries(touchline_test_kit INTERFACE touchline_api $<LINK_ONLY:touchline_testing>)

@@ -42,9 +42,15 @@ bool is_bundled_library(const std::filesystem::path& path) {
            std::filesystem::canonical(path, ignored).parent_path() / "libc.so.6", ignored);
 }
 
+/// A compiler that is not the system's has its libraries elsewhere, and so has an installation.
+bool is_compiler_library(std::string_view path) {
+  const auto name = path.substr(path.rfind('/') + 1);
+  return name.starts_with("libstdc++.so") || name.starts_with("libgcc_s.so");
+}
+
 bool is_system_library(std::string_view path) {
   return path.starts_with("/lib") || path.starts_with("/usr/lib") || path.starts_with("linux-")
-         || is_bundled_library(path);
+         || is_compiler_library(path) || is_bundled_library(path);
 }
 
 /// The time at which a file was written stands in for a missing build id.
