@@ -1,6 +1,7 @@
 // Included first whenever Clang reads CAF. CAF 0.18 destroys a unique_ptr<config_value> before that
 // class is complete. In C++23 the deleter is constexpr, so Clang instantiates it at once and fails.
-#pragma once
+#ifndef TOUCHLINE_CAF_FOR_CLANG
+#define TOUCHLINE_CAF_FOR_CLANG
 
 #include <memory>
 
@@ -16,3 +17,5 @@ struct std::default_delete<caf::config_value> {
     delete value;
   }
 };
+
+#endif

@@ -5,4 +5,4 @@ endforeach()
 
 # Builds the whole runtime again.
 touchline_node_test(library_fetch_content_test fetch_content_test.mjs LABELS library packaging)
-set_tests_properties(library_fetch_content_test PROPERTIES TIMEOUT 1500)
+set_tests_properties(library_fetch_content_test PROPERTIES TIMEOUT 3000)

@@ -60,7 +60,9 @@ export class Project {
   }
 
   configure(...options) {
-    succeed('cmake', ['-S', this.folder, '-B', this.build, ...options]);
+    // ccache cannot store the results of a build that looks for modules.
+    const noModules = process.env.CMAKE_CXX_COMPILER_LAUNCHER ? ['-DCMAKE_CXX_SCAN_FOR_MODULES=OFF'] : [];
+    succeed('cmake', ['-S', this.folder, '-B', this.build, ...noModules, ...options]);
   }
 
   tryToCompile(...targets) {
