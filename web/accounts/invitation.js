@@ -21,7 +21,7 @@ export class LinkButtons extends Component {
         {
           type: 'button',
           class: kind + (copied ? '' : ' main'),
-          'aria-label': texts.invitation.copyFor(name),
+          'aria-label': copied ? `${texts.invitation.copied}: ${name}` : texts.invitation.copyFor(name),
           onClick: () => copy(link).then(() => this.setState({ copied: true }))
         },
         copied ? texts.invitation.copied : texts.invitation.copy
