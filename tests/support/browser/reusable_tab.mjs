@@ -79,6 +79,8 @@ export class ReusableTab {
     const session = (this.#session ??= await this.#newSession());
     // As when a browser is closed, the page cannot save or send anything more.
     await session.send('Emulation.setScriptExecutionDisabled', { value: true });
+    // Chromium runs scripts again while it leaves the page. Opening the document removes their listeners.
+    await session.send('Runtime.evaluate', { expression: 'document.open(); document.close()' });
     await Promise.all([
       ...this.#initScripts.splice(0).map(x => x.dispose()),
       page.unrouteAll({ behavior: 'ignoreErrors' }),

@@ -25,7 +25,7 @@ const check = (...words) =>
 const contentOf = where =>
   readdirSync(where, { recursive: true, withFileTypes: true })
     .filter(x => x.isFile() && /^(data.mdb|journal)$/.test(x.name))
-    .map(x => path.join(x.path, x.name))
+    .map(x => path.join(x.parentPath, x.name))
     .map(x => `${x} ${createHash('sha256').update(readFileSync(x)).digest('hex')}`)
     .sort();
 
