@@ -42,7 +42,7 @@ bool is_bundled_library(const std::filesystem::path& path) {
            std::filesystem::canonical(path, ignored).parent_path() / "libc.so.6", ignored);
 }
 
-/// A compiler that is not the system's has its libraries elsewhere, and so has an installation.
+/// Recognised by name, because they can be in the compiler's folder or in Touchline's own.
 bool is_compiler_library(std::string_view path) {
   const auto name = path.substr(path.rfind('/') + 1);
   return name.starts_with("libstdc++.so") || name.starts_with("libgcc_s.so");
