@@ -35,6 +35,8 @@ export function contextOf(where) {
     matches: (list?.fixtures ?? []).map(x => ({
       number: x.number,
       date: x.date,
+      score: x.score,
+      stage: x.stage,
       words: pairOf(names, x)
     }))
   };

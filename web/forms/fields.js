@@ -4,7 +4,8 @@ import { div, fieldset, legend, option, select, span } from '../components/eleme
 import { languages } from '../components/language.js';
 import { audienceNote } from '../signed_in/audience.js';
 import { sendsMail } from '../signed_in/catalogue.js';
-import { hintsOf, inOrder, isAsked, isNeeded, partnerOf } from './form_hints.js';
+import { playedField } from '../signed_in/match_played.js';
+import { hintsOf, inOrder, isAsked, isNeeded, partnerOf, scoredMatchAwarded } from './form_hints.js';
 import { texts } from '../signed_in/texts/office.js';
 import { positionNames } from '../shared/words.js';
 import { isGiven, nameOfChoice, nameOfField } from './names.js';
@@ -202,6 +203,10 @@ const controlsByKind = {
  */
 function controlOf(form, field, path) {
   const { operation, values, wrongField } = form;
+  if (operation.name === 'result.correct' && field.name === 'played')
+    return playedField(scoredMatchAwarded({ ...values, ...form.preset }, form.context), values.played, x =>
+      form.set(path, x)
+    );
   if (!isAsked(operation, path)) return null;
   if (field.name === 'wage_minor_units' && !form.asksWages()) return null;
   if (['mail', 'language'].includes(field.name) && !sendsMail()) return null;

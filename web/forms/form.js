@@ -15,7 +15,7 @@ import { today } from '../signed_in/weeks.js';
  * @property {string} league
  * @property {{team: string, name: string}[]} teams
  * @property {{sponsor: string, name: string}[]} sponsors
- * @property {{number: number, words: string, date: string}[]} matches
+ * @property {(Pick<Api.Fixture, 'number' | 'date' | 'score' | 'stage'> & {words: string})[]} matches
  */
 
 /** Decisions are of the day on which they are made, unless somebody says another. */
@@ -79,7 +79,7 @@ export class CatalogueForm extends Component {
     const { adds, question } = hintsOf(operation);
     const asked = question?.(said, context);
     if (asked && !confirm(asked)) return;
-    Object.assign(said, adds?.(said, { league: context.league, squad: this.squad() }));
+    Object.assign(said, adds?.(said, { context, squad: this.squad(), values: this.state.values }));
     this.showOutcome(send({ ...addressed(operation, said), label: texts.actions[operation.name].title }));
   }
 

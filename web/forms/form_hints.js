@@ -4,6 +4,7 @@ import { isByGoals } from '../shared/match_rules.js';
 import { day } from '../shared/words.js';
 import { isOfficial, me, pyramidOf } from '../signed_in/catalogue.js';
 import { keyOf, newUserName } from '../signed_in/keys.js';
+import { asksIfPlayed } from '../signed_in/match_played.js';
 import { drawKey } from '../signed_in/outbox.js';
 import { texts } from '../signed_in/texts/office.js';
 import { today } from '../signed_in/weeks.js';
@@ -13,7 +14,7 @@ const words = text => text.trim().split(/\s+/u);
 /** Who, what, when; then what is not named here; why at last. */
 const order = words(`
   name league_name short_name role team duplicate with buys home away player shirt_number position
-  to_team new_shirt_number score shootout_home shootout_away award abandoned win draw loss points tie_breaks matches number
+  to_team new_shirt_number score shootout_home shootout_away award played abandoned win draw loss points tie_breaks matches number
   amount amount_per_season fee date time start end from to stadium squad_min squad_max windows
   time_zone one_report_hours referees line_ups registration refuse_barred cards yellow_cards
   red_card_matches suspension_scope conceded_walkovers_serve yellow_card_fine red_card_fine
@@ -38,6 +39,21 @@ function futureResult({ number, date, score }, { matches }) {
   return isPlayed && on > today() ? texts.match.inFuture(day(on)) : '';
 }
 
+/**
+ * The match whose score a form corrects to a walkover, if it does.
+ * @param {{number?: any, score?: any}} said
+ * @param {import('./form.js').Context} context
+ */
+export function scoredMatchAwarded({ number, score }, { matches }) {
+  const match = matches.find(x => String(x.number) === String(number));
+  return score?.award && !isByGoals(score) && asksIfPlayed(match) ? match : undefined;
+}
+
+/** "No" is an answer too, although a form leaves out other fields that are false. */
+const playedAnswer = (said, { context, values }) => ({
+  played: scoredMatchAwarded(said, context) && values.played
+});
+
 /** Fields that are filled in together or not at all. */
 const partners = {
   'score.home': 'score.away',
@@ -58,7 +74,7 @@ export const partnerOf = path => partners[path.join('.')]?.split('.') ?? null;
  * @property {string} [unasked] These stay as they are.
  * @property {string} [ofOfficials] A club is not asked for these.
  * @property {string} [fromSquad] This one is chosen from a squad, whose players have it too.
- * @property {(said: any, more: {league: string, squad: Api.Player[]}) => object} [adds] What follows.
+ * @property {(said: any, more: {context: any, squad: Api.Player[], values: any}) => object} [adds] What follows.
  * @property {(said: any, context: any) => string} [question] To confirm before it is sent.
  */
 
@@ -77,7 +93,7 @@ const hints = {
   'fixture.add': { needs: 'home away' },
   'fixture.update': { unasked: 'home away' },
   'result.create': { unasked: 'home away goals', question: futureResult },
-  'result.correct': { unasked: 'home away goals' },
+  'result.correct': { unasked: 'home away goals played', adds: playedAnswer },
   'season.close': { needs: 'how', unasked: 'still_to_play' },
   'season.update': {
     unasked: words(`
@@ -111,8 +127,8 @@ const hints = {
   },
   'account.create': {
     needs: 'name role',
-    adds: ({ account, role }, { league }) => ({
-      account: account ?? (role === 'OPERATOR' ? '' : pyramidOf(league) + '/') + newUserName(role)
+    adds: ({ account, role }, { context }) => ({
+      account: account ?? (role === 'OPERATOR' ? '' : pyramidOf(context.league) + '/') + newUserName(role)
     })
   }
 };

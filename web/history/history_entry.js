@@ -6,9 +6,10 @@ import { classes, Component, details, div, el, li, p, strong, summary, ul } from
 import { loadStyle } from '../components/load_style.js';
 import { phraseText } from '../components/phrases.js';
 import { undoAddress } from '../rollover/undo_offer.js';
-import { current, go } from '../shared/route.js';
+import { current, go, leaguePath } from '../shared/route.js';
 import { Consequences } from '../signed_in/consequences.js';
-import { send } from '../signed_in/outbox.js';
+import { sendUndo } from '../signed_in/history_undo.js';
+import { ask } from '../signed_in/outbox.js';
 import { seasonPath } from '../signed_in/league_season.js';
 import { texts } from './texts/history.js';
 import { Warnings } from '../signed_in/warnings.js';
@@ -53,6 +54,18 @@ function detailsOf(entry) {
   return lines.length > 0 && list;
 }
 
+/**
+ * What undoing the entry of a result does to the match's cards. Empty if it has none.
+ * @param {Api.HistoryEntry} entry
+ */
+async function cardsWarning({ kind, matches: [changed] }) {
+  if (kind !== 'RESULT_ENTERED' || !changed) return '';
+  const where = { league: changed.league, season: current().season };
+  const { body } = await ask({ method: 'GET', path: `${leaguePath(where)}desk` });
+  const count = body.sheets?.find(x => x.number === changed.after.number)?.cards.length;
+  return count ? texts.cardsOfResult(count) : '';
+}
+
 /** @typedef {{entry: Api.HistoryEntry, context: any[]}} HistoryEntryProperties */
 
 /**
@@ -60,7 +73,7 @@ function detailsOf(entry) {
  * @extends {Component<HistoryEntryProperties>}
  */
 export class HistoryEntry extends Component {
-  undo() {
+  async undo() {
     const { entry } = this.props;
     const { undo } = entry;
     // Its own page lists what would be discarded.
@@ -69,9 +82,10 @@ export class HistoryEntry extends Component {
       go(undoAddress({ league: current().league, season }));
       return;
     }
-    if (undo.confirmation && !confirm(phraseText(undo.confirmation_phrase, undo.confirmation))) return;
-    const body = undo.body ? JSON.parse(undo.body) : undefined;
-    this.showOutcome(send({ method: undo.method, path: undo.path, body, label: texts.undoOf(sentenceOf(entry)) }));
+    this.setState({ isBusy: true });
+    const answer = sendUndo(entry, await cardsWarning(entry));
+    if (answer) this.showOutcome(answer);
+    else this.setState({ isBusy: false });
   }
 
   /** @param {Promise<import('../signed_in/outbox.js').Outcome>} answer */

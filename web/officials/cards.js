@@ -1,8 +1,9 @@
 // The yellow and red cards of a match.
-import { action, pair, row, rowList, selectField, textField } from '../components/controls.js';
+import { action, hint, pair, row, rowList, selectField, textField } from '../components/controls.js';
 import { div, p } from '../components/elements.js';
+import { badge } from '../components/pieces.js';
 import { audienceNote } from '../signed_in/audience.js';
-import { longestName, playerNamed, withMinute } from './players.js';
+import { isSamePlayer, longestName, playerNamed, withMinute } from './players.js';
 import { removeButton } from './remove_button.js';
 import { texts } from './texts/club.js';
 
@@ -16,7 +17,7 @@ const someoneElse = '\nother';
  * @typedef {{cards: DraftedCard[], side: number, player: string, name: string, kind: string}} CardsDraft
  */
 
-/** @typedef {Pick<Api.Card, 'team' | 'player' | 'name'> & {kind: string, minute?: number}} DraftedCard */
+/** @typedef {Pick<Api.Card, 'team' | 'player' | 'name'> & {kind: string, minute?: number, id?: number}} DraftedCard */
 
 /** @typedef {{team: string, name: string, players: import('./players.js').Players}} BookedTeam */
 
@@ -56,11 +57,41 @@ export const cardsText = cards => cards.map(x => `${x.name} (${texts.cards.kinds
 export const cardsLine = cards => cards.length > 0 && p({}, texts.cards.list(cardsText(cards)));
 
 /**
+ * @param {DraftedCard} x
+ * @param {DraftedCard} y
+ */
+const isAlike = (x, y) => x.team === y.team && x.kind === y.kind && isSamePlayer(x, y);
+
+/**
+ * Adds the cards of a live score that are not among those entered.
+ * @param {DraftedCard[]} entered
+ * @param {DraftedCard[]} live
+ */
+export const withLiveCards = (entered, live) => [...entered, ...live.filter(x => !entered.some(y => isAlike(x, y)))];
+
+/**
+ * The cards that were set aside when a match's result was removed.
+ * @param {Api.MatchSheet | undefined} sheet
+ * @param {string} [team] Only those of this team.
+ */
+export const setAsideCards = (sheet, team) => (sheet?.set_aside_cards ?? []).filter(x => !team || x.team === team);
+
+/**
+ * @param {DraftedCard} card
+ * @param {Api.Card[]} setAside
+ */
+export const isSetAside = (card, setAside) => setAside.some(x => x.id === card.id && isAlike(x, card));
+
+/** @param {Api.Card[]} setAside */
+export const setAsideNote = setAside => setAside.length > 0 && hint(texts.cards.setAsideList(cardsText(setAside)));
+
+/**
  * @param {BookedTeam[]} teams One for a club, both for a referee.
  * @param {CardsDraft} draft
  * @param {(draft: CardsDraft) => void} change
+ * @param {Api.Card[]} setAside Those of the draft's cards that do not count at present.
  */
-export function cardFields(teams, draft, change) {
+export function cardFields(teams, draft, change, setAside) {
   const words = texts.cards;
   const { cards } = draft;
   const { listed, others } = teams[draft.side].players;
@@ -77,6 +108,7 @@ export function cardFields(teams, draft, change) {
         title: withMinute(x.name, x),
         detail: `${words.kinds[x.kind]} · ${teams.find(y => y.team === x.team)?.name ?? ''}`
       },
+      isSetAside(x, setAside) && badge(words.setAside),
       removeButton(words.remove(x.name), () => change({ ...draft, cards: cards.filter(y => y !== x) }))
     );
   const playerOptions = [

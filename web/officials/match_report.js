@@ -1,5 +1,5 @@
 // A match report from the referee or the league: scorers, cards and a note.
-import { action, areaField } from '../components/controls.js';
+import { action, areaField, hint } from '../components/controls.js';
 import { button, fieldset, form, legend } from '../components/elements.js';
 import { audienceNote } from '../signed_in/audience.js';
 import { pairOf } from '../signed_in/matches.js';
@@ -7,12 +7,12 @@ import { latest, refusal, send } from '../signed_in/outbox.js';
 import { mayDiscard, unsaved } from '../signed_in/unsaved.js';
 import { isByGoals } from '../shared/match_rules.js';
 import { leaguePath } from '../shared/route.js';
-import { cardFields, cardsDraft, draftedCards } from './cards.js';
+import { cardFields, cardsDraft, draftedCards, isSetAside, setAsideCards, withLiveCards } from './cards.js';
 import { awaitsLeague } from './due.js';
 import { liveEntries, missingScorers, removeEntry, unreportedLive } from './live_log.js';
 import { Movable } from './movable.js';
 import { aboutMatchReport } from './own_matches.js';
-import { isSamePlayer, refereedPlayers } from './players.js';
+import { refereedPlayers } from './players.js';
 import { draftedGoals, goalsToName, scorerFields, scorersDraft } from './scorers.js';
 import { texts } from './texts/club.js';
 
@@ -37,16 +37,16 @@ export const reportSoFar = item =>
   };
 
 /**
- * Live cards replace the clubs', and are added to those that the league has entered.
+ * Live cards replace the clubs', and are added to those that the league has entered. A report
+ * replaces the cards that are set aside, so it starts with them too.
  * @param {RefereedMatch} item
  */
 function cardsToReport(item) {
-  const { cards } = reportSoFar(item);
+  const report = reportSoFar(item);
+  const cards = [...report.cards, ...setAsideCards(report)];
   const live = unreportedLive(item)?.cards ?? [];
   if (live.length === 0) return cards;
-  const entered = item.sheet?.from_clubs ? [] : cards;
-  const isEntered = x => entered.some(y => y.team === x.team && y.kind === x.kind && isSamePlayer(x, y));
-  return [...entered, ...live.filter(x => !isEntered(x))];
+  return withLiveCards(item.sheet?.from_clubs ? [] : cards, live);
 }
 
 /**
@@ -57,7 +57,7 @@ function cardsToReport(item) {
 function firstDraft(item) {
   const report = reportSoFar(item);
   const live = unreportedLive(item);
-  if (!live) return report;
+  if (!live) return { ...report, cards: cardsToReport(item) };
   const recorded = item.match.score && !item.isOvertaken ? report.goals : [];
   const count = (goals, x) => goals.filter(y => y.team === x.team && y.player === x.player).length;
   const changedTeams = [...new Set(live.goals.filter(x => count(recorded, x) < count(live.goals, x)).map(x => x.team))];
@@ -172,8 +172,9 @@ export class ReportForm extends Movable {
   }
 
   /** @param {this['props']} properties */
-  render({ hasCards, account, close }, { scorers, changedTeams, cards, text, isChanged }) {
+  render({ hasCards, sheet, account, close }, { scorers, changedTeams, cards, text, isChanged }) {
     const teams = this.teams();
+    const setAside = setAsideCards(sheet);
     /** @param {{scorers?: any, changedTeams?: any[], cards?: CardsDraft, text?: any}} values */
     const change = values => this.setState({ ...values, isChanged: true });
     const changeScorers = i => draft =>
@@ -188,7 +189,8 @@ export class ReportForm extends Movable {
         fieldset(
           { class: 'group' },
           legend({}, texts.cards.title),
-          cardFields(teams, cards, draft => change({ cards: draft }))
+          cards.cards.some(x => isSetAside(x, setAside)) && hint(texts.cards.setAsideHelp),
+          cardFields(teams, cards, draft => change({ cards: draft }), setAside)
         ),
       areaField({
         label: texts.referee.text,

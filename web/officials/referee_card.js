@@ -11,7 +11,7 @@ import { unsaved } from '../signed_in/unsaved.js';
 import { today } from '../signed_in/weeks.js';
 import { leaguePath } from '../shared/route.js';
 import { scoreText } from '../shared/words.js';
-import { cardsLine } from './cards.js';
+import { cardsLine, setAsideCards, setAsideNote } from './cards.js';
 import { differenceNotes } from './differences.js';
 import { awaitsLeague, awaitsResult, isComing, refereeScoreOf } from './due.js';
 import { contradictsLiveScore, isBeingRecorded, liveReport, refereeMayRecord } from './live_log.js';
@@ -187,6 +187,7 @@ export class RefereeCard extends Movable {
       score
         ? p({}, strong({}, scoreText(score)))
         : (isVoid(match) || match.state === 'ABANDONED') && p({}, stateText(match)),
+      !sent && !this.state.isWriting && setAsideNote(setAsideCards(item.sheet)),
       !isLive && appointment(item),
       mayRecord && !isLive && liveButton(item, record),
       isLive && this.overtakenNote(false),

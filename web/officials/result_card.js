@@ -7,7 +7,7 @@ import { pairOf } from '../signed_in/matches.js';
 import { refusal } from '../signed_in/outbox.js';
 import { texts as office } from '../signed_in/texts/office.js';
 import { weekdayAndTime } from '../shared/words.js';
-import { cardsLine } from './cards.js';
+import { cardsLine, isSetAside, setAsideCards, setAsideNote } from './cards.js';
 import { differenceNotes } from './differences.js';
 import { clubReportsCards, hasUnreportedEntries, reportsOf, resultStep } from './due.js';
 import { isBeingRecorded, takesLiveScore } from './live_log.js';
@@ -102,6 +102,7 @@ export class ResultCard extends Movable {
     const { names, match } = item;
     const { mine, theirs } = reportsOf(item);
     const { goals, cards } = ownEntries(item);
+    const setAside = setAsideCards(item.sheet, item.team);
     const form = this.form();
     const record = () => this.setState({ open: 'live' });
     return section(
@@ -112,7 +113,8 @@ export class ResultCard extends Movable {
       match.score && p({}, office.tasks.recorded(match.score)),
       theirs && p({}, reportText(theirs)),
       mine && !(match.score && isSameScore(mine, match.score)) && p({}, texts.result.youSaid(mine)),
-      !form && [scorersLine(goals), cardsLine(cards)],
+      !form && [scorersLine(goals), cardsLine(cards.filter(x => !isSetAside(x, setAside)))],
+      setAsideNote(setAside),
       differenceNotes(item, item.desk, [item.team]),
       p({ role: 'status' }, statusText(item)),
       form ?? this.buttons(),

@@ -9,7 +9,7 @@ import { latest, refusal, send } from '../signed_in/outbox.js';
 import { mayDiscard, unsaved } from '../signed_in/unsaved.js';
 import { leaguePath } from '../shared/route.js';
 import { scoreText } from '../shared/words.js';
-import { cardFields, cardsDraft, draftedCards } from './cards.js';
+import { cardFields, cardsDraft, draftedCards, setAsideCards, withLiveCards } from './cards.js';
 import { clubReportsCards, lineUpOf, reportsOf } from './due.js';
 import { liveReport, missingScorers } from './live_log.js';
 import { Movable } from './movable.js';
@@ -26,7 +26,8 @@ import { isSameScore } from '../shared/result_rules.js';
 const longestExplanation = 300;
 
 /**
- * The club's own scorers and cards, including those that are still on their way from this device.
+ * The club's own scorers and cards, including those that are still on their way from this device,
+ * and cards that are set aside.
  * @param {TeamMatch} item
  * @returns {{goals: Api.Goal[], cards: Api.Card[]}}
  */
@@ -35,9 +36,8 @@ export function ownEntries(item) {
   /** @param {Api.Card | Api.Goal} x */
   const isOwn = x => x.team === team;
   const goals = said?.[match.home === team ? 'home' : 'away']?.goals ?? item.goals;
-  return (
-    latest(aboutClubReport(item))?.shown ?? { goals: goals.filter(isOwn), cards: sheet?.cards.filter(isOwn) ?? [] }
-  );
+  const cards = [...(sheet?.cards ?? []), ...setAsideCards(sheet)];
+  return latest(aboutClubReport(item))?.shown ?? { goals: goals.filter(isOwn), cards: cards.filter(isOwn) };
 }
 
 /**
@@ -104,9 +104,10 @@ export class ResultForm extends Movable {
     const live = liveReport(item);
     if (!live || isReported || this.state.isChanged) return {};
     const goals = item.match.score ? missingScorers(item, item.team) : live.goals;
+    const cards = withLiveCards(setAsideCards(item.sheet, item.team), live.cards);
     return {
       ...(!score && { score: scoreDraft(live.score) }),
-      ...(live.cards.length > 0 && clubReportsCards(item) && { cards: cardsDraft(live.cards) }),
+      ...(live.cards.length > 0 && clubReportsCards(item) && { cards: cardsDraft(cards) }),
       ...(goals.length > 0 && { scorers: scorersDraft(goals, item.team) })
     };
   }
@@ -142,7 +143,7 @@ export class ResultForm extends Movable {
         details(
           {},
           summary({}, texts.cards.own(state.cards.cards.length)),
-          cardFields([side], state.cards, change('cards'))
+          cardFields([side], state.cards, change('cards'), setAsideCards(item.sheet, team))
         ),
       differs &&
         textField({

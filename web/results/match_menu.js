@@ -5,10 +5,11 @@ import { isByGoals, isOpen, isUnarranged, takesResult } from '../shared/match_ru
 import { note } from '../signed_in/audience.js';
 import { allowsVoid, isCupTie } from '../signed_in/cup_ties.js';
 import { deskOf } from '../signed_in/desk.js';
-import { announce, LastChange, sendAndWarn } from '../signed_in/last_change.js';
+import { announce, LastChange } from '../signed_in/last_change.js';
+import { setAsideCards, setAsideNote } from '../officials/cards.js';
 import { differenceNotes } from '../officials/differences.js';
 import { ReportForm } from '../officials/match_report.js';
-import { aboutOf, postpone, removeMatch, takeBack } from '../signed_in/matches.js';
+import { aboutOf, postpone, removeMatch } from '../signed_in/matches.js';
 import { drop, refusal, send } from '../signed_in/outbox.js';
 import { texts as office } from '../signed_in/texts/office.js';
 import { mayDiscard } from '../signed_in/unsaved.js';
@@ -20,6 +21,7 @@ import { competitionsOf, readLeagueSeason } from '../signed_in/league_season.js'
 import { RefereeChoice } from '../referees/referee_choice.js';
 import { closedNotice } from '../rollover/undo_offer.js';
 import { AbandonForm, ResultForm, ScorersForm, WalkoverForm } from './result_forms.js';
+import { needsRemovalForm, RemovalForm, removeResult } from './result_removal.js';
 import { texts } from '../fixtures/texts/matches.js';
 import { Warnings } from '../signed_in/warnings.js';
 
@@ -47,13 +49,18 @@ export class MatchMenu extends Component {
     this.element = null;
   }
 
+  get sheet() {
+    const { division, match } = this.props.item;
+    return deskOf(division.where)?.sheets.find(x => x.number === match.number);
+  }
+
   /** A button that opens one of the forms below its group. */
-  opener(part, label) {
+  opener(part, label, kind = '') {
     const isShown = this.state.part === part;
     return button(
       {
         type: 'button',
-        class: ['void', 'annul'].includes(part) ? 'choice main' : 'choice',
+        class: 'choice ' + kind,
         key: part,
         'aria-expanded': String(isShown),
         onClick: () => mayDiscard(this.element) && this.setState({ part: isShown ? '' : part })
@@ -103,10 +110,10 @@ export class MatchMenu extends Component {
         return el(AbandonForm, { ...common, rearrange });
       case 'annul':
         return el(AbandonForm, { ...common, rearrange, outcome: 'ANNULLED' });
-      case 'report': {
-        const sheet = deskOf(where)?.sheets.find(x => x.number === match.number);
-        return el(ReportForm, { ...common, where, match, names, sheet, hasCards: true });
-      }
+      case 'removal':
+        return el(RemovalForm, common);
+      case 'report':
+        return el(ReportForm, { ...common, where, match, names, sheet: this.sheet, hasCards: true });
       default:
         return el(ChangeForm, { ...common, where, season, kind: part, chosen: [item] });
     }
@@ -131,7 +138,8 @@ export class MatchMenu extends Component {
     const mayPostpone = takesResult(match) && !isUnarranged(match);
     const mayVoid = allowsVoid(entry.list, match);
     const { verbs } = texts.change;
-    const undoResult = () => sendAndWarn(takeBack(where, match, names));
+    const removal = (label, kind = '') =>
+      needsRemovalForm(item) ? this.opener('removal', label, kind) : this.choice(label, () => removeResult(item), kind);
     return [
       this.group(
         words.result,
@@ -140,8 +148,8 @@ export class MatchMenu extends Component {
         this.opener('walkover', score && isCupTie(match) ? words.overturn : words.walkover),
         this.opener('abandon', words.abandon),
         report,
-        score && this.choice(words.removeResult, undoResult, 'main'),
-        !score && ['ABANDONED', 'VOID'].includes(match.state) && this.choice(words.reinstate, undoResult)
+        score && removal(words.removeResult, 'main'),
+        !score && ['ABANDONED', 'VOID'].includes(match.state) && removal(words.reinstate)
       ),
       mayPostpone &&
         this.group(
@@ -154,8 +162,8 @@ export class MatchMenu extends Component {
         words.fixture,
         this.opener('move', verbs.move),
         isOpen(match) && this.opener('reverse', verbs.reverse),
-        isOpen(match) && mayVoid && this.opener('void', verbs.void),
-        score && mayVoid && this.opener('annul', verbs.void),
+        isOpen(match) && mayVoid && this.opener('void', verbs.void, 'main'),
+        score && mayVoid && this.opener('annul', verbs.void, 'main'),
         !score && !isCup && this.choice(words.remove, () => this.remove(), 'main')
       )
     ];
@@ -177,6 +185,7 @@ export class MatchMenu extends Component {
         }
       },
       differenceNotes({ match, names }, deskOf(where)),
+      setAsideNote(setAsideCards(this.sheet)),
       closed ? [closed, report && this.group(words.result, report)] : this.changes(report),
       el(RefereeChoice, { season: this.props.season, item }),
       close &&

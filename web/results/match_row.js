@@ -4,7 +4,7 @@ import { icon } from '../components/pieces.js';
 import { crest } from '../shared/league_pieces.js';
 import { takesResult } from '../shared/match_rules.js';
 import { needsShootout } from '../signed_in/cup_ties.js';
-import { expected, recordScore, takeBack } from '../signed_in/matches.js';
+import { expected, recordScore } from '../signed_in/matches.js';
 import { send } from '../signed_in/outbox.js';
 import { mayDiscard, unsaved } from '../signed_in/unsaved.js';
 import { isDue, today } from '../signed_in/weeks.js';
@@ -14,6 +14,7 @@ import { MatchDetails } from './match_details.js';
 import { MatchMenu } from './match_menu.js';
 import { goalsOf, question, reminder, rowButton, status } from './match_status.js';
 import { RemindClubs } from './remind_clubs.js';
+import { needsRemovalForm, removeResult } from './result_removal.js';
 import { goalBoxes, ScoreTyping } from './score_typing.js';
 import { texts } from '../fixtures/texts/matches.js';
 
@@ -57,7 +58,7 @@ export class MatchRow extends Component {
       isInFuture: () => this.match.date > today(),
       box: side => document.querySelector('#' + this.boxId(side)),
       record: score => this.record(score),
-      withdraw: () => send(takeBack(this.division.where, this.match, this.division.names)),
+      withdraw: () => this.withdraw(),
       redraw: () => this.setState({})
     });
     this.flush = () => this.typing.flush();
@@ -96,6 +97,12 @@ export class MatchRow extends Component {
     const { match, division } = this;
     if (needsShootout(division.entry.list, match, score)) this.setState({ menu: { part: 'result', typed: score } });
     else send(recordScore(division.where, match, division.names, score));
+  }
+
+  withdraw() {
+    const item = { ...this.props.item, match: this.match };
+    if (needsRemovalForm(item)) this.setState({ menu: { part: 'removal' } });
+    else removeResult(item);
   }
 
   /** The next digit replaces what is in the box. */

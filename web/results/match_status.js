@@ -5,12 +5,12 @@ import { isByGoals } from '../shared/match_rules.js';
 import { accountsOf, pyramidOf } from '../signed_in/catalogue.js';
 import { allowsExtraTime, offersShootout } from '../signed_in/cup_ties.js';
 import { deskOf, saidOf } from '../signed_in/desk.js';
-import { sendAndWarn } from '../signed_in/last_change.js';
-import { aboutOf, move, recordScore } from '../signed_in/matches.js';
+import { undoPostponement } from '../signed_in/history_undo.js';
+import { runUndo } from '../signed_in/last_change.js';
+import { aboutOf, recordScore } from '../signed_in/matches.js';
 import { drop, latest, lost, refusal, send } from '../signed_in/outbox.js';
 import { texts as office } from '../signed_in/texts/office.js';
 import { entryConsequences } from '../signed_in/waiting.js';
-import { usualTime } from '../signed_in/weeks.js';
 import { day, scoreNote } from '../shared/words.js';
 import { undoButton } from '../rollover/undo_offer.js';
 import { outcomeOf } from '../fixtures/league_matches.js';
@@ -123,7 +123,7 @@ function refused(row, entry) {
 /** How far the entry is, or why the match has no score. */
 export function status(row) {
   const { match, division } = row;
-  const { where, names, fixtures, entry } = division;
+  const { where, entry } = division;
   const about = aboutOf(where, match);
   if (refusal(about)) return refused(row, refusal(about));
   if (latest(about)?.state === 'waiting')
@@ -137,15 +137,14 @@ export function status(row) {
     return span({ class: 'entry-done' }, unseen(words.saved));
   }
   const outcome = outcomeOf({ division, match });
-  const date = match.state === 'POSTPONED' && match.postponed_from;
-  const restore = () => sendAndWarn(move(where, match, names, { date, time: usualTime(fixtures, date) }));
+  const isPostponed = match.state === 'POSTPONED' && match.postponed_from;
   return (
     outcome &&
     span(
       { class: 'entry-state' },
       outcome,
       match.reason && `: ${reasonOf(match, entry.list)}`,
-      date && [' ', linkButton(words.undo, restore)]
+      isPostponed && [' ', linkButton(words.undo, () => runUndo(() => undoPostponement(where, match)))]
     )
   );
 }

@@ -7,6 +7,7 @@ import { hasShootout, isByGoals } from '../shared/match_rules.js';
 import { audienceNote } from '../signed_in/audience.js';
 import { activeSquadOf, teamPath } from '../signed_in/catalogue.js';
 import { allowsExtraTime, allowsVoid, isCupTie, needsShootout, offersShootout } from '../signed_in/cup_ties.js';
+import { playedField } from '../signed_in/match_played.js';
 import { abandon, aboutOf, awardMatch, awardOf, recordScore, setScorers } from '../signed_in/matches.js';
 import { latest, send } from '../signed_in/outbox.js';
 import { texts as office } from '../signed_in/texts/office.js';
@@ -149,20 +150,21 @@ export class WalkoverForm extends Component {
     this.state = {
       award: awarded?.award ?? '',
       chosenRuling: '',
+      played: /** @type {boolean | undefined} */ (undefined),
       goals: typedOf(withGoals?.home, withGoals?.away),
       reason: awarded ? reason : ''
     };
   }
 
   /** @param {this['props']} properties */
-  render({ item, close }, { award, chosenRuling, goals, reason }) {
+  render({ item, close }, { award, chosenRuling, played, goals, reason }) {
     const words = texts.result;
     const { match, division } = item;
     const asksGoals = award !== 'TO_NOBODY' && !isCupTie(match);
     const { ruling, fields } = tieRuling(item, award, chosenRuling, x => this.setState({ chosenRuling: x }));
     const score = asksGoals ? { ...numbersOf(goals), award } : { ...awardOf(match, award), ...(ruling && { ruling }) };
     const winner = (team, walkover) => (isCupTie(match) ? team : walkover(team));
-    const save = () => queue(awardMatch(division.where, match, division.names, score, reason.trim()));
+    const save = () => queue(awardMatch(division.where, match, division.names, score, reason.trim(), played));
     return el(
       Form,
       { save, done: close, cancel: close, submit: words.award },
@@ -181,6 +183,7 @@ export class WalkoverForm extends Component {
       }),
       isCupTie(match) && p({ class: 'quiet' }, words.decidesTie),
       fields,
+      playedField(match, played, x => this.setState({ played: x })),
       asksGoals && scoreBoxes(item, 'goals', words.awardedScore, goals, x => this.setState({ goals: x })),
       reasonField(reason, x => this.setState({ reason: x }))
     );

@@ -15,12 +15,13 @@ import {
   saidOf
 } from '../signed_in/desk.js';
 import { sendAndWarn } from '../signed_in/last_change.js';
-import { aboutOf, awardMatch, awardOf, recordScore } from '../signed_in/matches.js';
+import { aboutOf, recordScore } from '../signed_in/matches.js';
 import { texts as office } from '../signed_in/texts/office.js';
 import { later, today } from '../signed_in/weeks.js';
 import { current, leaguePath } from '../shared/route.js';
 import { scoreText } from '../shared/words.js';
 import { grouped, line, titleOf, whenOf } from '../fixtures/league_matches.js';
+import { AwardOffer } from './award_offer.js';
 import { linkedKey } from './linked_match.js';
 import { isDecided, isFlagged, PlayerDecision } from '../squads/player_decision.js';
 import { Preview, previewOf } from '../fixtures/preview.js';
@@ -177,10 +178,7 @@ function ineligibleTask(item, lineUp) {
           x => x.player
         )
     ),
-    match.score &&
-      act(office.match.awarded(award, names.get(match.home), names.get(match.away)), () =>
-        awardMatch(where, match, names, awardOf(match, award), words.ineligibleReason)
-      )
+    match.score && el(AwardOffer, { item, award })
   );
 }
 

@@ -12,7 +12,7 @@ import { texts } from './texts/office.js';
  * @typedef {object} Change
  * @property {string} text
  * @property {Api.Clash[]} [warnings]
- * @property {import('./outbox.js').Command | null} [undo]
+ * @property {(() => Promise<import('./outbox.js').Outcome | null>) | null} [undo] As for `runUndo`.
  * @property {boolean} [isRefusal]
  * @property {() => void} [confirm] Accepts the consequences that `text` lists.
  */
@@ -37,14 +37,31 @@ export async function sendAndWarn(command, text = command.label) {
   return outcome;
 }
 
-/** @param {Promise<import('./outbox.js').Outcome>} sent */
-async function undoLast(sent) {
+/**
+ * Announces `text`, if there is one, after a success.
+ * @param {import('./outbox.js').Outcome | undefined} outcome
+ * @param {string | undefined} text
+ */
+export function announceOutcome(outcome, text) {
+  if (outcome?.ok && text) announce({ text, warnings: outcome.body.warnings });
+}
+
+/**
+ * Undoes a change, and announces how that went.
+ * @param {() => Promise<import('./outbox.js').Outcome | null>} undo Gives null if the user declines.
+ */
+export async function runUndo(undo) {
   announce({ text: texts.lastChange.undoing });
-  const { ok, body, confirm } = await sent;
+  const outcome = await undo();
+  if (!outcome) {
+    announce(null);
+    return;
+  }
+  const { ok, body, confirm } = outcome;
   announce(
     ok
       ? { text: texts.lastChange.undone, warnings: body.warnings }
-      : { text: body.detail ?? texts.form.failed, isRefusal: true, confirm: confirm && (() => undoLast(confirm())) }
+      : { text: body.detail ?? texts.form.failed, isRefusal: true, confirm: confirm && (() => runUndo(confirm)) }
   );
 }
 
@@ -57,7 +74,7 @@ export function LastChange() {
   return div(
     { class: 'confirmation last-change', role: isRefusal ? 'alert' : 'status' },
     p({ class: isRefusal ? 'bad-words' : '' }, text),
-    undo && button({ type: 'button', class: 'button', onClick: () => undoLast(send(undo)) }, texts.lastChange.undo),
+    undo && button({ type: 'button', class: 'button', onClick: () => runUndo(undo) }, texts.lastChange.undo),
     button(
       {
         type: 'button',

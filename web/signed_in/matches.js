@@ -5,6 +5,7 @@ import { isUnarranged } from '../shared/match_rules.js';
 import { leaguePath } from '../shared/route.js';
 import { dayOfSeason, scoreText, versus } from '../shared/words.js';
 import { isCupTie } from './cup_ties.js';
+import { asksIfPlayed } from './match_played.js';
 import { latest } from './outbox.js';
 import { texts } from './texts/office.js';
 
@@ -113,14 +114,15 @@ export const recordScore = (where, now, names, score, reason = '') =>
  * @param {Map<string, string>} names
  * @param {import('../shared/match_rules.js').Score} score With its `award`.
  * @param {string} reason
+ * @param {boolean} [played] The answer to `playedField`.
  */
-export const awardMatch = (where, now, names, score, reason) =>
+export const awardMatch = (where, now, names, score, reason, played) =>
   resultOf(
     where,
     now,
     names,
     texts.match.awarded(score.award, names.get(now.home), names.get(now.away)),
-    { score, reason },
+    { score, reason, ...(asksIfPlayed(now) && { played }) },
     { score, state: 'AWARDED', reason }
   );
 
@@ -160,17 +162,18 @@ export const setScorers = (where, now, names, goals) =>
 /**
  * @param {Api.Fixture} now
  * @param {Map<string, string>} names
+ * @param {boolean} [keepsCards]
  */
-export const takeBack = (where, now, names, reason = '') => ({
+export const withdrawResult = (where, now, names, keepsCards) => ({
   ...common(where, now, names, texts.match.takenBack, {
     score: null,
     state: 'SCHEDULED',
-    reason
+    reason: ''
   }),
   method: 'DELETE',
   path: `${leaguePath(where)}results/${now.number}`,
   body: /** @satisfies {Api.Request<'DELETE', '/v1/leagues/{}/seasons/{}/results/{}'>} */ ({
-    reason,
+    keep_cards: keepsCards,
     revision: now.revision
   })
 });

@@ -18,6 +18,7 @@ import { texts } from './texts/office.js';
  * @property {string} label What people read while it waits.
  * @property {string} [about] Of what it is: of entries about the same thing the last one counts.
  * @property {any} [shown] How that thing looks when it is done.
+ * @property {string} [done] What to announce if it succeeds after its consequences are confirmed.
  */
 
 /**
@@ -201,18 +202,20 @@ export const asksForConfirmation = outcome => outcome.body.phrase?.code === 'cup
  * @param {Entry} entry
  * @param {boolean} isConfirmed
  */
-const resend = ({ method, path, body, label, about, shown }, isConfirmed) =>
-  send({ method, path, body: isConfirmed ? { ...body, confirm: true } : body, label, about, shown });
+const resend = ({ method, path, body, label, about, shown, done }, isConfirmed) =>
+  send({ method, path, body: isConfirmed ? { ...body, confirm: true } : body, label, about, shown, done });
 
 /**
  * Accepts the consequences of a refused entry. Those that rested on it are sent again after it.
  * @param {Entry} entry
+ * @returns {Promise<Outcome> | undefined}
  */
 export function confirmEntry(entry) {
   const [first, ...later] = open().filter(x => x.about === entry.about && x.state === 'refused');
-  if (!first) return;
-  resend(first, true);
+  if (!first) return undefined;
+  const outcome = resend(first, true);
   for (const x of later) resend(x, false);
+  return outcome;
 }
 
 /** Somebody signed in, or wants to know now. */

@@ -5,6 +5,7 @@ import { holder } from '../components/account.js';
 import { action } from '../components/controls.js';
 import { isOffline } from '../components/data.js';
 import { Consequences } from './consequences.js';
+import { announceOutcome } from './last_change.js';
 import { confirmEntry, discard, drop, held, isKept, lost, open, retry } from './outbox.js';
 import { texts } from './texts/office.js';
 
@@ -15,7 +16,7 @@ import { texts } from './texts/office.js';
 export const entryConsequences = (entry, isRevealed = true) =>
   el(Consequences, {
     sentence: entry.sentence,
-    confirm: () => confirmEntry(entry),
+    confirm: async () => announceOutcome(await confirmEntry(entry), entry.done),
     cancel: () => drop(entry),
     isRevealed
   });
