@@ -50,8 +50,6 @@ std::optional<phrase> check_match_change(const state& now, const Fixture& match,
                   "The return match can only be reversed together with the match itself.");
   if (match.play_off() && (change.reverse() || change.make_void()))
     return phrase("play-off.cannot-reverse-or-void", "A play-off cannot be reversed or voided.");
-  if (!change.time().empty() && change.date().empty() && match.date().empty())
-    return time_needs_date();
   return std::nullopt;
 }
 
@@ -251,7 +249,8 @@ decided<event> record_batch(const state& now, const match_batch& batch, const Sc
     remember_decision(now, {}, result);
   else if (const auto place = decision_reverted_by(now, batch))
     result.events.emplace_back().set_undone(*place);
-  return go_on(now, std::move(result));
+  return go_on(now, std::move(result), false,
+               mark && mark->undone() ? decision_kind::undo : decision_kind::ordinary);
 }
 
 } // namespace

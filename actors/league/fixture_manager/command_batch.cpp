@@ -1,6 +1,7 @@
 #include "actors/league/fixture_manager/command_batch.hpp"
 
 #include "actors/league/fixture_manager/cup_course.hpp"
+#include "actors/league/fixture_manager/rulings.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
 
@@ -94,6 +95,7 @@ decided<FixtureManagerEvent> decide_commands(const FixtureManagerState& now,
   decision<FixtureManagerEvent> result;
   std::set<uint32_t> changed;
   std::set<uint32_t> withdrawn;
+  SeasonRuling ruling;
   auto is_confirmed = message.confirm();
   for (int i = 0; i < message.commands_size(); ++i) {
     auto made = decide_one(next, message.commands(i), head, is_confirmed);
@@ -104,6 +106,7 @@ decided<FixtureManagerEvent> decide_commands(const FixtureManagerState& now,
       return refuse(made.error().code,
                     phrase("match.command-refused", "Command {position} was refused. {problem}",
                            {{"position", i + 1}, {"problem", made.error().text}}));
+    ruling.MergeFrom(ruling_in(made->events));
     std::ranges::move(made->messages, std::back_inserter(result.messages));
   }
   if (changed.empty())
@@ -111,6 +114,8 @@ decided<FixtureManagerEvent> decide_commands(const FixtureManagerState& now,
   auto& fact = *result.events.emplace_back().mutable_changed();
   for (const auto number : changed)
     *fact.add_fixtures() = next.fixtures(static_cast<int>(number) - 1);
+  for (const auto& terms : ruling.terms())
+    add_ruling_terms(terms, result);
   remember_decision(now, {}, result);
   auto made = go_on(now, std::move(result), is_confirmed);
   if (!made)

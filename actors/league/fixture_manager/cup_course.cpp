@@ -2,6 +2,8 @@
 
 #include "actors/league/cups/cup_view.hpp"
 #include "actors/league/cups/tie_refusal.hpp"
+#include "actors/league/fixture_manager/imported_rules.hpp"
+#include "actors/league/fixture_manager/leg_order.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/season_phrases.hpp"
@@ -68,8 +70,10 @@ void take_slot(const Fixture& from, bool with_venue, Fixture& to) {
 /// decide ties, so the bracket is worked out again after it.
 class bracket_follower {
 public:
-  bracket_follower(state& cup, const google::protobuf::RepeatedPtrField<Fixture>& arranged)
-    : cup_{cup},
+  bracket_follower(const state& before, state& cup,
+                   const google::protobuf::RepeatedPtrField<Fixture>& arranged)
+    : before_{before},
+      cup_{cup},
       arranged_{arranged.begin(), arranged.end()} {}
 
   std::optional<refusal> follow() {
@@ -77,11 +81,11 @@ public:
       do
         model_ = model_of_cup(parts_of_cup(cup_));
       while (reopen_unfitting_matches());
-      if (auto wrong = check_ties(cup_, model_))
+      if (auto wrong = check_ties({cup_, {}}, model_))
         return wrong;
     } while (follow_withdrawals() || add_needed_matches());
     cancel_other_matches();
-    return std::nullopt;
+    return order_added_legs();
   }
 
   const cup_model& model() const { return model_; }
@@ -139,13 +143,17 @@ private:
     return !first.result && !first.is_void;
   }
 
-  /// An undo can make a first leg a walkover again, and then the second is not needed.
+  /// An awarded first leg decides the tie, so the second does not need a walkover. Older releases
+  /// kept it after the league's own award, and such a tie stays until its first leg changes.
   bool repeats_walkover(const cups::cup_match& match) const {
     const auto& ties = model_.bracket.rounds[match.round].ties;
-    if (ties.empty() || match.leg == 0)
+    if (ties.empty() || match.leg == 0 || !ties[match.tie].matches.front().found)
       return false;
-    const auto& first = ties[match.tie].matches.front();
-    return first.found && first.match.result && !has_own_result(fixture_of(first));
+    const auto& first = fixture_of(ties[match.tie].matches.front());
+    if (first.score().award() == BY_GOALS)
+      return false;
+    const auto was = fixture_of_any_state(before_, first.number());
+    return !has_own_result(first) || !was || !has_same_score(**was, first);
   }
 
   bool follow_withdrawals() {
@@ -206,6 +214,8 @@ private:
     if (given == arranged_.end())
       return;
     take_slot(*given, !given->ground().empty() || !given->pitch().empty(), match);
+    if (!given->date().empty())
+      dated_by_hand_.insert(place_in_cup(match));
     arranged_.erase(given);
   }
 
@@ -245,6 +255,28 @@ private:
     return has_changed;
   }
 
+  /// The earlier match of a tie may have been moved past the date that is planned for the next.
+  std::optional<refusal> order_added_legs() {
+    for (const auto number : changed_) {
+      auto& match = *cup_.mutable_fixtures(static_cast<int>(number) - 1);
+      const auto is_new = std::cmp_greater(number, before_.fixtures_size());
+      if (match.tie() == 0 || match.leg() < 2 || !is_scheduled(match)
+          || !(is_new || returned_.contains(number)))
+        continue;
+      const auto* previous = previous_leg(cup_, match);
+      if (!previous || !starts_before(match, *previous))
+        continue;
+      if (!dated_by_hand_.contains(place_in_cup(match))) {
+        postpone(match);
+        if (is_new)
+          match.clear_postponed_from();
+      } else if (!is_import_running(cup_)) {
+        return leg_too_early(cup_, match, *previous);
+      }
+    }
+    return std::nullopt;
+  }
+
   void cancel_other_matches() {
     std::set<uint32_t> needed;
     std::set<std::tuple<uint32_t, uint32_t, std::string, std::string>> pairings;
@@ -268,8 +300,11 @@ private:
     }
   }
 
+  const state& before_;
   state& cup_;
   std::vector<Fixture> arranged_;
+  /// The places of the matches that took their dates from it.
+  std::set<decltype(place_in_cup({}))> dated_by_hand_;
   cup_model model_;
   std::set<uint32_t> changed_;
   /// Those of them that had been cancelled before.
@@ -394,13 +429,14 @@ void send_group_tables(const state& before, const state& after, const cup_model&
 
 } // namespace
 
-std::optional<refusal> check_ties(const state& season, const cup_model& model) {
+std::optional<refusal> check_ties(const season_change& change, const cup_model& model) {
+  const auto& season = change.before();
   for (const auto& round : model.bracket.rounds)
     for (const auto& tie : round.ties) {
       if (tie.verdict.problem == cups::tie_problem::none)
         continue;
       const auto number = model.numbers[*tie.matches[tie.verdict.problem_leg].found];
-      const auto& match = season.fixtures(static_cast<int>(number) - 1);
+      const auto& match = change.later(season.fixtures(static_cast<int>(number) - 1));
       return refusal_of_tie(tie.verdict.problem, match_phrase(season.teams(), match),
                             match.score());
     }
@@ -411,7 +447,7 @@ decided<event> follow_bracket(const state& before, const state& next, decision<e
                               cup_consent consent,
                               const google::protobuf::RepeatedPtrField<Fixture>& arranged) {
   auto after = next;
-  bracket_follower follower{after, arranged};
+  bracket_follower follower{before, after, arranged};
   if (auto wrong = follower.follow())
     return tl::unexpected{*wrong};
   if (auto wrong = check_kept_results(before, follower.model()))

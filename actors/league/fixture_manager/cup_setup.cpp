@@ -4,6 +4,8 @@
 #include "actors/league/fixture_manager/cup_commands.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
+#include "actors/league/fixture_manager/rulings.hpp"
+#include "actors/league/fixture_manager/season_invariants.hpp"
 #include "actors/league/season_rules.hpp"
 #include "messages/league/field_mask.hpp"
 #include "messages/league/field_names.hpp"
@@ -116,7 +118,7 @@ event::Changed replanned_matches(const state& now, const cup_model& before, cons
 
 /// Records a complete format for `teams`, and moves the matches that follow their rounds' settings.
 decided<event> change_format(const state& now, const team_refs& teams, const CupFormat& format,
-                             cup_consent consent) {
+                             cup_consent consent, const header& head) {
   decision<event> result;
   if (format.SerializeAsString() == now.cup().format().SerializeAsString())
     return result;
@@ -140,8 +142,14 @@ decided<event> change_format(const state& now, const team_refs& teams, const Cup
     return tl::unexpected{*wrong};
   for (auto i = now.teams_size(); i < next.teams_size(); ++i)
     result.send(list_of_team(next, i));
-  if (auto moved = replanned_matches(now, before, next, after); !moved.fixtures().empty()) {
-    change_fixtures(next, std::move(moved), result);
+  event moved;
+  *moved.mutable_changed() = replanned_matches(now, before, next, after);
+  const auto broken = check_invariants({next, {&moved, 1}});
+  if (broken && head.from_outside())
+    return tl::unexpected{*broken};
+  // Nobody would see a refusal of a shared play-off's update, so its matches stay where they are.
+  if (!broken && !moved.changed().fixtures().empty()) {
+    change_fixtures(next, std::move(*moved.mutable_changed()), result);
     result.events.back().set_follows_bracket(true);
   }
   const auto last = state_after(now, result);
@@ -272,15 +280,16 @@ decided<event> fixture_manager::decide(const state& now, const CupUpdate& messag
                                               : replan_cup(now.cup().format(), fixed, teams);
   if (!plan)
     return refuse(INVALID_ARGUMENT, plan.error());
-  auto made
-    = change_format(now, teams, plan->format, consent_of(message.confirm() || message.preview()));
+  auto made = change_format(now, teams, plan->format,
+                            consent_of(message.confirm() || message.preview()), head);
   const auto text = format_saved(made);
   return answer_with_cup(now, std::move(made), text, message.preview());
 }
 
 decided<event> fixture_manager::decide(const state& now, const CupRoundUpdate& message,
-                                       const header&) {
-  for (auto wrong : {check_cup_as_seen(now, message), check_stage(now, message.stage())})
+                                       const header& head) {
+  for (auto wrong : {check_cup_as_seen(now, message), check_stage(now, message.stage()),
+                     check_ruling_exists(now, message.ruling())})
     if (wrong)
       return tl::unexpected{*wrong};
   auto format = now.cup().format();
@@ -295,7 +304,9 @@ decided<event> fixture_manager::decide(const state& now, const CupRoundUpdate& m
   const auto plan = plan_cup(std::move(format), teams);
   if (!plan)
     return refuse(INVALID_ARGUMENT, plan.error());
-  auto made = change_format(now, teams, plan->format, consent_of(message.confirm()));
+  auto made = change_format(now, teams, plan->format, consent_of(message.confirm()), head);
+  if (made)
+    retract_ruling(message.ruling(), *made);
   const auto text = format_saved(made);
   return answer_with_cup(now, std::move(made), text, false);
 }

@@ -14,20 +14,34 @@ namespace touchline::actors {
 
 namespace {
 
-/// Takes over as much promotion and relegation as the table has room for. Play-offs that have begun
-/// stay as they are, and a complete season gets none.
-void take_places(const FixtureManagerState& state, const DivisionTerms& wanted, uint32_t tables,
-                 DivisionTerms& terms) {
-  auto room = static_cast<uint32_t>(std::ranges::count_if(
-    state.teams(), [&state](const TeamRef& x) { return !is_expelled(state.rules(), x.team()); }));
+/// Sets as much promotion and relegation as `room` teams can fill. Play-offs that have begun stay
+/// as they are.
+void fit_places(const FixtureManagerState& state, const DivisionTerms& wanted, uint32_t tables,
+                uint32_t room, DivisionTerms& terms) {
   const auto groups = parallel_tables(state.rules());
   if (!has_play_offs(state)) {
     terms.set_promoted(std::min(wanted.promoted() / tables, room / groups));
     const auto fits = groups * terms.promoted() + wanted.play_offs() <= room;
-    terms.set_play_offs(fits && !state.completed() ? wanted.play_offs() : 0);
+    // It is too late for a complete season to get other play-offs.
+    const auto is_late = state.completed() && wanted.play_offs() != state.rules().play_offs();
+    terms.set_play_offs(fits && !is_late ? wanted.play_offs() : 0);
   }
   room -= std::min(room, groups * terms.promoted() + terms.play_offs());
   terms.set_relegated(std::min(wanted.relegated() / tables, room / groups));
+}
+
+/// The league also sends terms that have not changed. The places then stay, even if so many teams
+/// have left that they cannot all be filled.
+void take_places(const FixtureManagerState& state, const DivisionTerms& wanted, uint32_t tables,
+                 DivisionTerms& terms) {
+  const auto teams = static_cast<uint32_t>(std::ranges::count_if(
+    state.teams(), [&state](const TeamRef& x) { return !is_expelled(state.rules(), x.team()); }));
+  const auto places
+    = parallel_tables(state.rules()) * (terms.promoted() + terms.relegated()) + terms.play_offs();
+  auto same = terms;
+  fit_places(state, wanted, tables, std::max(teams, places), same);
+  if (!state.division().described() || same.SerializeAsString() != terms.SerializeAsString())
+    fit_places(state, wanted, tables, teams, terms);
 }
 
 DivisionTerms terms_after(const FixtureManagerState& state, const DivisionTerms& sent) {

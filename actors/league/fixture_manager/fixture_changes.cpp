@@ -336,11 +336,6 @@ decided<event> fixture_manager::decide(const state& now, const FixtureUpdate& me
     return refuse(CONFLICT, void_since_team_left(now, **fixture));
   auto changed = **fixture;
   take_place(message, changed);
-  if (changed.date().empty() && !changed.time().empty())
-    return refuse(INVALID_ARGUMENT,
-                  phrase("match.time-without-date",
-                         "{match} has no date. Enter a date as well as the kick-off time.",
-                         {{"match", match_phrase(now.teams(), **fixture)}}));
   if (message.postponed() && changed.state() != POSTPONED)
     postpone(changed);
   if (!message.reason().empty())
@@ -367,14 +362,10 @@ decided<event> fixture_manager::decide(const state& now, const FixtureAdd& messa
   if (auto over = check_match_decidable(now, added))
     return tl::unexpected{*over};
   for (auto& team : {message.home(), message.away()})
-    if (!index_of_team(now.teams(), team) || is_expelled(now.rules(), team))
+    if (is_expelled(now.rules(), team))
       return refuse(INVALID_ARGUMENT, no_such_team(message.season(), team));
-  if (message.home() == message.away())
-    return refuse(INVALID_ARGUMENT, plays_itself(team_name_in(now.teams(), message.home())));
   if (auto wrong = check_place(now, message))
     return refuse(INVALID_ARGUMENT, *wrong);
-  if (message.date().empty() && !message.time().empty())
-    return refuse(INVALID_ARGUMENT, time_needs_date());
   if (auto wrong = check_match_room(now.fixtures_size(), 1))
     return refuse(INVALID_ARGUMENT, *wrong);
   added.set_number(static_cast<uint32_t>(now.fixtures_size()) + 1);

@@ -1,8 +1,15 @@
 #include "actors/league/fixture_manager/imported_rules.hpp"
 
+#include "actors/league/fixture_manager/division_split.hpp"
+
 #include <algorithm>
 
 namespace touchline::actors {
+
+bool has_made_split(const SeasonImport& import) {
+  return import.has_rules_before() && import.rules_before().groups().empty()
+         && has_split_already(import.rules_after());
+}
 
 SeasonRules without_import(SeasonRules rules, const SeasonImport& import) {
   if (!import.has_rules_before() || !import.has_rules_after())
@@ -13,7 +20,7 @@ SeasonRules without_import(SeasonRules rules, const SeasonImport& import) {
     = without_each(rules.adjustments(), without_each(after.adjustments(), before.adjustments()));
   *rules.mutable_withdrawn()
     = without_each(rules.withdrawn(), without_each(after.withdrawn(), before.withdrawn()));
-  if (after.has_split() && before.groups().empty() && !after.groups().empty())
+  if (has_made_split(import))
     rules.clear_groups();
   // A league that was divided later stays as it is.
   if (rules.has_split() && !rules.groups().empty())

@@ -29,6 +29,14 @@ inline bool is_creating_season(const SeasonImport& import) {
   return !import.has_rules_before() && !import.has_rules_after();
 }
 
+/// Whether the season's latest import has begun and is not complete yet.
+inline bool is_import_running(const FixtureManagerState& season) {
+  return !season.imports().empty() && !season.imports().rbegin()->has_rules_after();
+}
+
+/// Whether a finished import has split an existing season, so that its undo removes the split.
+bool has_made_split(const SeasonImport& import);
+
 /// Adds a record to its import, or forgets an import that is undone. Defined in imports.cpp.
 void apply_import(const ImportRecord& record, FixtureManagerState& now);
 

@@ -48,8 +48,6 @@ decided<event> take_rules_back(const state& now, const SeasonImport& import,
   const auto rules = without_import(now.rules(), import);
   if (rules.SerializeAsString() == now.rules().SerializeAsString())
     return result;
-  if (auto over = check_decidable(now))
-    return tl::unexpected{*over};
   rewrite_decisions(now, import, result);
   *result.events.emplace_back().mutable_ruled() = rules;
   if (usual_meetings(rules) > usual_meetings(now.rules()))
@@ -159,6 +157,7 @@ void add_to_import(const ImportRecord& x, const said_matches& said, state& now) 
       all.erase(all.begin());
     all.Add()->set_import(x.import());
     at = std::prev(all.end());
+    at->set_ruling_before(now.rulings().last());
     if (x.with_matches() && x.has_rules_before() && now.has_cup())
       *at->mutable_cup_before() = now.cup();
   }
@@ -174,6 +173,7 @@ void add_to_import(const ImportRecord& x, const said_matches& said, state& now) 
   if (!x.finished() || at->has_rules_after())
     return;
   *at->mutable_rules_after() = now.rules();
+  at->set_ruling_after(now.rulings().last());
   if (x.with_matches())
     remember_outcome(now, *at);
 }

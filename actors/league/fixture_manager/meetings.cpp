@@ -2,7 +2,9 @@
 
 #include "actors/league/cups/cup_model.hpp"
 #include "actors/league/fixture_manager/departures.hpp"
+#include "actors/league/fixture_manager/division_split.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
+#include "actors/league/fixture_manager/meeting_facts.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/match_values.hpp"
 #include "messages/league/matches/match_rules.hpp"
@@ -108,29 +110,6 @@ Fixture as_needed_again(Fixture match) {
   return match;
 }
 
-/// Whether the number of meetings was lowered while a match was void or struck. If it was not, a
-/// match beyond that number is an extra one that somebody added on purpose.
-bool missed_reduction(const FixtureManagerState& now, const Fixture& match) {
-  const auto has_more = [&now](const SeasonRules& earlier) {
-    return usual_meetings(earlier) > usual_meetings(now.rules());
-  };
-  const auto is_counting
-    = [&match](const Fixture& x) { return x.number() == match.number() && !is_void(x); };
-  const auto struck = is_struck(now.rules(), match);
-  for (int place = now.decisions_size() - 1; place >= 0; --place) {
-    const auto& x = now.decisions(place);
-    if (struck && x.has_rules() && !is_struck(x.rules(), match))
-      return false;
-    if (x.has_rules() && has_more(x.rules()))
-      return true;
-    if (!struck && std::ranges::any_of(x.before(), is_counting))
-      return false;
-  }
-  // The season remembers only its latest decisions.
-  return std::ranges::any_of(now.fixtures(), is_surplus)
-         || (now.has_posted_rules() && has_more(now.posted_rules()));
-}
-
 } // namespace
 
 Fixture as_surplus(Fixture match) {
@@ -187,7 +166,7 @@ FixtureManagerEvent::Changed matches_for_return(const FixtureManagerState& now,
                                                 const SeasonRules& rules,
                                                 const FixtureManagerEvent::Changed& returning) {
   const auto meetings = usual_meetings(rules);
-  if (meetings != usual_meetings(now.rules()) || (rules.has_split() && !rules.groups().empty()))
+  if (meetings != usual_meetings(now.rules()) || has_split_already(rules))
     return {};
   std::map<uint32_t, const Fixture*> changed;
   for (const auto& x : returning.fixtures())
@@ -204,13 +183,14 @@ FixtureManagerEvent::Changed matches_for_return(const FixtureManagerState& now,
   };
   if (std::ranges::none_of(now.fixtures(), may_be_spare))
     return {};
+  const auto extra = extra_matches(now, meetings);
   pair_list too_many;
   pair_list too_few;
   for (const auto& present : now.fixtures()) {
     const auto& x = as_returning(present);
     if (!is_league_match(x) || is_struck(rules, x) || x.state() == REMOVED)
       continue;
-    if (!is_void(x)) {
+    if (!is_void(x) && !extra.contains(x.number())) {
       const auto is_unchecked
         = !counts_in_table(now.rules(), present) && missed_reduction(now, present);
       (is_unchecked ? too_many.of(x).spare : too_many.of(x).kept).push_back(&x);

@@ -1,12 +1,14 @@
 // Results: recorded, corrected and taken back.
-#include "actors/league/fixture_manager/cup_course.hpp"
+#include "actors/league/cups/cup_model.hpp"
 #include "actors/league/fixture_manager/departures.hpp"
 #include "actors/league/fixture_manager/division.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
+#include "actors/league/fixture_manager/leg_order.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
-#include "actors/league/fixture_manager/play_offs.hpp"
+#include "actors/league/fixture_manager/rulings.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
+#include "actors/league/fixture_manager/season_invariants.hpp"
 #include "actors/league/scorers.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/season_rules.hpp"
@@ -39,17 +41,6 @@ std::optional<phrase> check_score(const state& now, const Fixture& fixture,
     return phrase("result.invalid-score",
                   "The score of {match} must be 0 to {most} goals for each team.",
                   {{"match", match_phrase(now.teams(), fixture)}, {"most", max_goals}});
-  // A shoot-out that is on record may be sent again after the rules have changed.
-  const auto may_shoot_out = has_league_shoot_outs(now.rules()) || has_shoot_out(fixture.score());
-  if (counts(message) || has_shoot_out(score))
-    if (auto wrong = check_shoot_out(fixture, score, may_shoot_out, now.teams()))
-      return wrong;
-  if (fixture.play_off() && counts(message) && score.award() != BY_GOALS)
-    return phrase("play-off.walkover", "A play-off cannot be recorded as a walkover. Enter a score "
-                                       "that decides it, such as 3-0.");
-  if (score.extra_time() && fixture.tie() > 0
-      && !now.cup().format().rounds(static_cast<int>(fixture.stage()) - 1).rules().extra_time())
-    return extra_time_not_played(match_phrase(now.teams(), fixture));
   if (!counts(message) && (score.award() != BY_GOALS || !message.goals().empty()))
     return phrase(
       "result.abandoned-with-details",
@@ -58,31 +49,6 @@ std::optional<phrase> check_score(const state& now, const Fixture& fixture,
   if (auto wrong = check_scorers(fixture, score, message.goals()))
     return wrong;
   return check_decision(message.reason(), message.date());
-}
-
-/// Why a play-off cannot be as `changed` has it, if so. A cup's ties are checked with its bracket.
-std::optional<refusal> check_play_off_tie(const state& now, const Fixture& changed) {
-  if (!changed.play_off())
-    return std::nullopt;
-  auto next = now;
-  *next.mutable_fixtures(static_cast<int>(changed.number()) - 1) = changed;
-  return check_ties(next, model_of_knockout(next));
-}
-
-/// Why a match cannot be without a result that counts, if so.
-std::optional<refusal> check_open_play_off(const state& now, const Fixture& fixture,
-                                           bool for_ever) {
-  if (!fixture.play_off())
-    return std::nullopt;
-  if (now.completed())
-    return refusal{
-      CONFLICT,
-      phrase("play-off.decided-season",
-             "{match} decided the {season} season, so its result can be corrected but not undone.",
-             {{"match", match_phrase(now.teams(), fixture)}, {"season", now.season()}})};
-  if (for_ever)
-    return refusal{INVALID_ARGUMENT, play_off_needs_winner(now, fixture)};
-  return std::nullopt;
 }
 
 /// The fixture that a result is for, or why it cannot be taken.
@@ -97,18 +63,6 @@ tl::expected<const Fixture*, refusal> check_result(const state& now, const Messa
   if (auto wrong = check_score(now, **fixture, message))
     return refuse(INVALID_ARGUMENT, *wrong);
   return fixture;
-}
-
-/// Why what was recorded of a match cannot be changed any more, if so.
-std::optional<refusal> check_correctable(const state& now, const Fixture& fixture) {
-  if (auto over = check_match_decidable(now, fixture))
-    return over;
-  if (fixture.play_off() && has_later_round(now, fixture))
-    return refusal{CONFLICT, phrase("play-off.next-round-drawn",
-                                    "The next round of the play-offs has been drawn, so the result "
-                                    "of {match} can no longer be changed.",
-                                    {{"match", match_phrase(now.teams(), fixture)}})};
-  return std::nullopt;
 }
 
 /// Whether the date of a message is that of a replay: a match cannot be abandoned in the future.
@@ -164,6 +118,12 @@ Fixture with_result(Fixture x, const Message& message) {
   return x;
 }
 
+/// The date of a cup match that gets a result without ever having had a date.
+std::string default_date(const state& now, const Fixture& match, const header& head) {
+  const auto* previous = previous_leg(now, match);
+  return std::max(today_of(now, head), previous ? previous->date() : std::string{});
+}
+
 template <class Message>
 decided<event> take_result(const state& now, const Message& message, const Fixture& fixture,
                            bool goals_kept, const header& head) {
@@ -174,9 +134,7 @@ decided<event> take_result(const state& now, const Message& message, const Fixtu
   }
   if (after.date().empty() && after.score().award() == BY_GOALS && after.stage() > 0
       && after.has_score())
-    after.set_date(today_of(now, head));
-  if (auto wrong = check_play_off_tie(now, after))
-    return tl::unexpected{*wrong};
+    after.set_date(default_date(now, after, head));
   auto is_confirmed = false;
   if constexpr (requires { message.confirm(); })
     is_confirmed = message.confirm();
@@ -209,6 +167,9 @@ decided<event> take_result(const state& now, const Message& message, const Fixtu
     remember_decision(now, {}, result);
   if (now.completed() || fixture.decider() || now.rules().cup())
     return go_on(now, std::move(result), is_confirmed);
+  // `go_on` would copy the season, and the consequences follow when this result is counted.
+  if (auto broken = check_invariants({now, result.events}))
+    return tl::unexpected{*broken};
   return result;
 }
 
@@ -257,9 +218,6 @@ decided<event> fixture_manager::decide(const state& now, const ResultCreate& mes
       phrase("result.date-missing",
              "{match} was postponed and has no date. Enter the date on which it was played.",
              {{"match", match_phrase(now.teams(), fixture)}}));
-  if (!counts(message))
-    if (auto wrong = check_open_play_off(now, fixture, message.abandoned() == ANNULLED))
-      return tl::unexpected{*wrong};
   return take_result(now, message, fixture, false, head);
 }
 
@@ -274,22 +232,29 @@ decided<event> fixture_manager::decide(const state& now, const ResultCorrect& me
                   phrase("result.none-to-correct",
                          "{match} has no result to correct. Enter it as a new result instead.",
                          {{"match", match_phrase(now.teams(), fixture)}}));
-  if (auto wrong = check_correctable(now, fixture))
-    return tl::unexpected{*wrong};
-  if (!counts(message))
-    if (auto wrong = check_open_play_off(now, fixture, message.abandoned() == ANNULLED))
-      return tl::unexpected{*wrong};
+  if (auto over = check_match_decidable(now, fixture))
+    return tl::unexpected{*over};
+  if (message.has_played() && !message.played() && message.score().award() == BY_GOALS)
+    return refuse(INVALID_ARGUMENT,
+                  "`played` can be false only for a walkover. Set `score.award`, or leave it out.");
   // The scorers may be what is corrected, or the reason.
   if (is_known(now, fixture, message, head) && message.goals().empty() && !message.without_goals()
-      && (message.reason().empty() || message.reason() == fixture.reason())
+      && !message.has_played() && (message.reason().empty() || message.reason() == fixture.reason())
       && (message.date().empty() || message.date() == fixture.date()))
     return decision<event>{};
   if (auto changed = check_seen(now, fixture, message))
     return tl::unexpected{*changed};
   if (!head.allows(2) && now.completed())
     return tl::unexpected{needs_finished_upgrade("corrections after the end of a season")};
-  return take_result(now, message, fixture, message.goals().empty() && !message.without_goals(),
-                     head);
+  auto made
+    = take_result(now, message, fixture, message.goals().empty() && !message.without_goals(), head);
+  if (made && message.has_played()) {
+    SeasonRuling::Terms terms;
+    terms.set_number(fixture.number());
+    terms.set_played(message.played());
+    add_ruling_terms(std::move(terms), *made);
+  }
+  return made;
 }
 
 decided<event> fixture_manager::decide(const state& now, const ResultWithdraw& message,
@@ -306,10 +271,8 @@ decided<event> fixture_manager::decide(const state& now, const ResultWithdraw& m
                                    {{"match", match_phrase(now.teams(), fixture)}}));
   if (is_struck(now.rules(), fixture))
     return refuse(CONFLICT, void_since_team_left(now, fixture));
-  if (auto wrong = check_correctable(now, fixture))
-    return tl::unexpected{*wrong};
-  if (auto wrong = check_open_play_off(now, fixture, false))
-    return tl::unexpected{*wrong};
+  if (auto over = check_match_decidable(now, fixture))
+    return tl::unexpected{*over};
   if (auto changed = check_seen(now, fixture, message))
     return tl::unexpected{*changed};
   if (now.rules().cup() ? fixture.cause() == TEAM_WITHDREW : is_withdrawal_walkover(fixture))
@@ -324,8 +287,6 @@ decided<event> fixture_manager::decide(const state& now, const ResultWithdraw& m
   open.clear_state();
   if (now.rules().cup() && open.date().empty())
     open.set_state(POSTPONED);
-  if (auto wrong = check_play_off_tie(now, open))
-    return tl::unexpected{*wrong};
   clear_cause(open);
   open.set_reason(message.reason());
   open.set_revision(open.revision() + 1);
@@ -333,6 +294,12 @@ decided<event> fixture_manager::decide(const state& now, const ResultWithdraw& m
   *changed.add_fixtures() = open;
   decision<event> result;
   change_fixtures(now, std::move(changed), result);
+  if (message.has_keep_cards()) {
+    SeasonRuling::Terms terms;
+    terms.set_number(fixture.number());
+    terms.set_keep_cards(message.keep_cards());
+    add_ruling_terms(std::move(terms), result);
+  }
   remember_decision(now, {}, result);
   auto made = go_on(now, std::move(result), message.confirm());
   if (made)

@@ -9,6 +9,7 @@
 #include "actors/league/fixture_manager/match_moves.hpp"
 #include "actors/league/fixture_manager/meetings.hpp"
 #include "actors/league/fixture_manager/play_offs.hpp"
+#include "actors/league/fixture_manager/rulings.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
 #include "actors/league/season_phrases.hpp"
@@ -80,7 +81,7 @@ tl::expected<SeasonRules, refusal> new_rules(const state& now, const SeasonUpdat
   }
   if (auto wrong = check_format(rules, now.teams()))
     return refuse(INVALID_ARGUMENT, *wrong);
-  if (!before.groups().empty() && before.has_split()
+  if (has_split_already(before)
       && rules.split().SerializeAsString() != before.split().SerializeAsString())
     return refuse(
       CONFLICT,
@@ -107,18 +108,13 @@ void add_sentence(Changes& answer, const phrase& sentence) {
 
 /// Voids or restores the matches that another number of meetings affects, and adds them to the
 /// answer.
-std::optional<refusal> follow_meetings(const state& now, const SeasonRules& rules,
-                                       decision<event>& result, Changes& answer) {
+void follow_meetings(const state& now, const SeasonRules& rules, decision<event>& result,
+                     Changes& answer) {
   const auto meetings = usual_meetings(rules);
   const auto is_fewer = meetings < usual_meetings(now.rules());
   const auto changed = matches_for_meetings(now, meetings);
   if (changed.fixtures().empty())
-    return std::nullopt;
-  if (now.rules().has_split() && !now.rules().groups().empty())
-    return refusal{CONFLICT,
-                   phrase("rules.meetings-after-split",
-                          "The division has already split, so you cannot change how often teams "
-                          "play each other. Void or add individual matches instead.")};
+    return;
   int results = 0;
   for (const auto& x : changed.fixtures()) {
     *answer.add_matches() = as_told(x);
@@ -138,7 +134,6 @@ std::optional<refusal> follow_meetings(const state& now, const SeasonRules& rule
                      "plural, =0 {} one { # result counts again.} other { # results count again.}}",
                      {{"matches", changed.fixtures_size()}, {"results", results}}));
   record_meetings(now, changed, result);
-  return std::nullopt;
 }
 
 /// Says how many matches the list lacks after the number of meetings was raised. They are not
@@ -200,6 +195,14 @@ event::Changed reopened_matches(const state& now, std::optional<int> ending) {
     open.set_revision(x.revision() + 1);
   }
   return result;
+}
+
+/// The ruling that ended the season. Some of its matches may have had later ones.
+uint32_t ruling_that_voided(const state& now, const event::Changed& reopened) {
+  const auto in_force = [&now](const Fixture& x) { return ruling_in_force(now, x.number()); };
+  return reopened.fixtures().empty()
+           ? 0
+           : in_force(*std::ranges::min_element(reopened.fixtures(), {}, in_force));
 }
 
 // -- a club that is there twice -------------------------------------------------------------------
@@ -306,9 +309,6 @@ decided<event> fixture_manager::decide(const state& now, const SeasonUpdate& mes
   if (auto wrong
       = is_renamed ? check_name(field_names::division_name, message.league_name()) : std::nullopt)
     return refuse(INVALID_ARGUMENT, *wrong);
-  if (message.has_rules() && is_ruled)
-    if (auto over = check_decidable(now))
-      return tl::unexpected{*over};
   decision<event> result;
   if (!is_renamed && !is_ruled)
     return std::move(result.answer_with(changes_of(0, nothing_changed())));
@@ -330,8 +330,8 @@ decided<event> fixture_manager::decide(const state& now, const SeasonUpdate& mes
     result.record(std::move(fact));
   }
   auto answer = changes_of(1, text);
-  if (auto wrong = head.allows(3) ? follow_meetings(now, *rules, result, answer) : std::nullopt)
-    return tl::unexpected{*wrong};
+  if (head.allows(3))
+    follow_meetings(now, *rules, result, answer);
   remember_decision(now, {}, result);
   auto made = go_on(now, std::move(result), message.confirm() || message.preview());
   if (!made)
@@ -428,6 +428,7 @@ decided<event> fixture_manager::decide(const state& now, const SeasonReopen& mes
   const auto ending = decision_of_ending(now);
   auto matches = reopened_matches(now, ending);
   const auto open_again = matches.fixtures_size();
+  const auto ending_ruling = ruling_that_voided(now, matches);
   if (now.rules().ending() != PLAYED_OUT) {
     event fact;
     *fact.mutable_ruled() = now.rules();
@@ -458,6 +459,7 @@ decided<event> fixture_manager::decide(const state& now, const SeasonReopen& mes
   }
   call_back_relegated(now, result);
   result.record(std::move(fact));
+  retract_ruling(ending_ruling, result);
   result.answer_with(
     changes_of(open_again, phrase("season.reopened",
                                   "The season has been reopened. {count, plural, one {# result is} "

@@ -3,9 +3,12 @@
 #include "actors/league/compatibility/old_records.hpp"
 #include "actors/league/cups/cup_model.hpp"
 #include "actors/league/fixture_manager/division.hpp"
+#include "actors/league/fixture_manager/division_split.hpp"
 #include "actors/league/fixture_manager/imported_rules.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
+#include "actors/league/fixture_manager/meeting_facts.hpp"
 #include "actors/league/fixture_manager/play_offs.hpp"
+#include "actors/league/fixture_manager/rulings.hpp"
 #include "actors/league/match_copies.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/season_rules.hpp"
@@ -436,6 +439,10 @@ void apply_rules(const SeasonRules& rules, state& now) {
   if ((rules.has_split() && rules.groups_size() != now.rules().groups_size())
       || rules.mergers_size() != now.rules().mergers_size())
     now.clear_decisions();
+  if (has_split_already(rules) && !has_split_already(now.rules()) && now.rulings().last() > 0) {
+    now.mutable_division()->set_split_ruling(now.rulings().last());
+    now.mutable_division()->set_split_after(static_cast<uint32_t>(now.fixtures_size()));
+  }
   if (rules.meetings() != now.rules().meetings())
     now.set_meetings(usual_meetings(rules));
   // Undoing a decision restores earlier rules, but cards shown since then still count.
@@ -524,6 +531,8 @@ void apply_result(const Score& score, Fixture& match) {
 void apply_fact(state& now, const event& fact) {
   if (fact.typed_causes())
     now = with_typed_causes(std::move(now));
+  apply_ruling(fact, now);
+  note_meeting_facts(fact, now);
   switch (fact.event_case()) {
     case event::kGenerated:
       apply_list(fact.generated(), now);
@@ -614,8 +623,11 @@ void apply_fact(state& now, const event& fact) {
       break;
     case event::kRemoved: {
       const auto removals = now.removals() + 1;
+      const auto last_ruling = now.rulings().last();
       now.Clear();
       now.set_removals(removals);
+      if (last_ruling > 0)
+        now.mutable_rulings()->set_last(last_ruling);
       break;
     }
     case event::kRelegated:

@@ -5,7 +5,9 @@
 #include "actors/league/fixture_manager/division_split.hpp"
 #include "actors/league/fixture_manager/play_offs.hpp"
 #include "actors/league/fixture_manager/promotion_places.hpp"
+#include "actors/league/fixture_manager/season_barriers.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
+#include "actors/league/fixture_manager/season_invariants.hpp"
 #include "actors/league/season_rules.hpp"
 #include "actors/league/season_standings.hpp"
 #include "messages/league/clubs/teams.hpp"
@@ -205,7 +207,10 @@ void call_back_relegated(const state& now, decision<event>& result) {
   }
 }
 
-decided<event> go_on(const state& now, decision<event> result, bool is_confirmed) {
+decided<event> go_on(const state& now, decision<event> result, bool is_confirmed,
+                     decision_kind kind) {
+  if (auto broken = check_invariants({now, result.events, kind}))
+    return tl::unexpected{*broken};
   if (now.in_batch())
     return result;
   auto next = state_after(now, result);
@@ -213,17 +218,12 @@ decided<event> go_on(const state& now, decision<event> result, bool is_confirmed
     tell_season(now, next, result);
     return follow_bracket(now, next, std::move(result), consent_of(is_confirmed));
   }
-  if (auto wrong = check_returning_teams(now, next.rules()))
-    return tl::unexpected{*wrong};
   record_consequences(next, matches_for_departures(now, next), result);
   const auto is_split_added = awaits_split(next.rules()) && !now.rules().has_split();
   if (now.completed() && now.decidable() && next.completed()
       && (next.results() < next.needed() || is_split_added)) {
     if (has_play_offs(now))
-      return refuse(CONFLICT,
-                    phrase("play-off.cannot-reopen-match",
-                           "The play-offs have been played, so every league match must keep a "
-                           "result. You can still correct results and adjust points."));
+      return tl::unexpected{play_offs_prevent_reopening()};
     call_back_relegated(now, result);
     event fact;
     fact.set_resumed(true);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
+#include "actors/league/fixture_manager/season_change.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "touchline/entity.hpp"
 
@@ -33,12 +34,12 @@ decided<FixtureManagerEvent> put_right(const FixtureManagerState& before,
 /// Brings back who was relegated by the league itself: its season goes on.
 void call_back_relegated(const FixtureManagerState& now, decision<FixtureManagerEvent>& result);
 
-/// What follows from a decision's facts: fits matches to the teams that have left, says when the
-/// season takes other results than before, or has other rules, ends it when nothing is left to
-/// play, goes on with it when matches are open again after its end, and puts an end right that was
-/// another one. Refuses to open matches after play-offs. A cup follows its bracket instead, and
-/// cancels later matches only if `is_confirmed`.
+/// Checks a decision against the season's invariants, and adds its consequences: it fits matches to
+/// the teams that have left, tells the statistics about changed rules, and ends, resumes or
+/// corrects the end of the season. A cup follows its bracket instead, and cancels later matches
+/// only if `is_confirmed`.
 decided<FixtureManagerEvent> go_on(const FixtureManagerState& now,
-                                   decision<FixtureManagerEvent> result, bool is_confirmed = false);
+                                   decision<FixtureManagerEvent> result, bool is_confirmed = false,
+                                   decision_kind kind = decision_kind::ordinary);
 
 } // namespace touchline::actors

@@ -1,5 +1,5 @@
-// Undo. decision.undo finds the earlier state among the season's last decisions, and season.restore
-// brings it along. Both put it back with `put_back`.
+// The commands that undo a ruling. decision.undo finds the earlier state among the season's last
+// decisions, and season.restore brings it along. Both put it back with `put_back`.
 #include "actors/league/fixture_manager/undo.hpp"
 
 #include "actors/league/compatibility/old_records.hpp"
@@ -8,13 +8,16 @@
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/fixture_manager/imported_rules.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
+#include "actors/league/fixture_manager/meeting_facts.hpp"
 #include "actors/league/fixture_manager/meetings.hpp"
+#include "actors/league/fixture_manager/play_offs.hpp"
+#include "actors/league/fixture_manager/rulings.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
+#include "actors/league/fixture_manager/season_invariants.hpp"
 #include "actors/league/scorers.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/season_rules.hpp"
-#include "league/files/season_match.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/runtime/seen_revision.hpp"
@@ -23,7 +26,9 @@
 #include <algorithm>
 #include <optional>
 #include <set>
+#include <span>
 #include <utility>
+#include <vector>
 
 namespace touchline::actors {
 
@@ -60,17 +65,20 @@ bool is_about_matches_alone(const SeasonDecision& x) {
   return x.team().empty() && !x.has_rules() && x.before_size() == 1;
 }
 
+refusal changed_since_decision(const state& now, const Fixture& match) {
+  return {CONFLICT,
+          phrase("season.undo-match-changed",
+                 "{match} (match {number}) has been changed since then. Undo that change first.",
+                 {{"match", match_phrase(now.teams(), match)}, {"number", match.number()}})};
+}
+
 /// Why a decision cannot be taken back by itself any more, if so.
 std::optional<refusal> check_untouched(const state& now, int place) {
   const auto& x = now.decisions(place);
   for (int i = 0; i < x.before_size(); ++i)
     if (const auto& match = now.fixtures(static_cast<int>(x.before(i).number()) - 1);
         match.revision() != x.revisions(i))
-      return refusal{
-        CONFLICT,
-        phrase("season.undo-match-changed",
-               "{match} (match {number}) has been changed since then. Undo that change first.",
-               {{"match", match_phrase(now.teams(), match)}, {"number", match.number()}})};
+      return changed_since_decision(now, match);
   for (int later = place + 1; x.has_rules() && later < now.decisions_size(); ++later)
     if (const auto& other = now.decisions(later); other.has_rules())
       return refusal{CONFLICT,
@@ -81,11 +89,6 @@ std::optional<refusal> check_untouched(const state& now, int place) {
                                 "There is a later decision about {team}. Undo that one first.",
                                 {{"team", team_name_in(now.teams(), other.team())}})};
   return std::nullopt;
-}
-
-/// Whether a decision that is taken back would leave a play-off without a result.
-bool opens_play_off(const Fixture& before) {
-  return before.play_off() && !before.has_score();
 }
 
 /// A team whose merger is cancelled has its place in the division again.
@@ -109,39 +112,6 @@ event::Changed as_changed(const restored_matches& matches) {
   event::Changed result;
   for (const auto& match : matches)
     read_old_fields(*result.add_fixtures() = match.fixture());
-  return result;
-}
-
-/// An undo must not make two teams meet more often, or less often, than the rules say by now.
-std::optional<refusal> check_meetings(const state& now, const SeasonRules& rules,
-                                      const restored_matches& matches, const header& head) {
-  if (!head.allows(3) || matches_for_return(now, rules, as_changed(matches)).fixtures().empty())
-    return std::nullopt;
-  return refusal{CONFLICT, phrase("season.undo-meetings-changed",
-                                  "The number of times that teams play each other has changed "
-                                  "since then. Undo that rule change first.")};
-}
-
-/// The matches that were added on purpose beyond `meetings`, while the rules had that number.
-std::set<uint32_t> extra_matches(const state& now, uint32_t meetings) {
-  const auto is_extra = [&](const Fixture& added) {
-    const auto earlier = std::ranges::count_if(now.fixtures(), [&](const Fixture& x) {
-      return x.number() < added.number() && counts_in_table(now.rules(), x)
-             && has_same_teams(x, added);
-    });
-    return std::cmp_greater_equal(earlier, meetings);
-  };
-  std::set<uint32_t> result;
-  auto at_the_time = usual_meetings(now.rules());
-  for (int place = now.decisions_size() - 1; place >= 0; --place) {
-    const auto& made = now.decisions(place);
-    if (made.has_rules())
-      at_the_time = usual_meetings(made.rules());
-    else if (at_the_time == meetings)
-      for (const auto& x : made.before())
-        if (x.state() == REMOVED && is_extra(x))
-          result.insert(x.number());
-  }
   return result;
 }
 
@@ -215,19 +185,10 @@ decided<event> take_back(const state& now, int place, const DecisionUndo& messag
   if (auto touched = check_untouched(now, place))
     return tl::unexpected{*touched};
   const auto& taken = now.decisions(place);
-  if (now.completed() && std::ranges::any_of(taken.before(), opens_play_off))
-    return refuse(
-      CONFLICT,
-      phrase(
-        "play-off.undo-after-season",
-        "The {season} season is complete, so a play-off result can be corrected but not undone.",
-        {{"season", now.season()}}));
   restored_matches matches;
   for (const auto& earlier : taken.before())
     *matches.Add()->mutable_fixture() = earlier;
   const auto& rules = taken.has_rules() ? taken.rules() : now.rules();
-  if (auto wrong = check_meetings(now, rules, matches, head))
-    return tl::unexpected{*wrong};
   matches = with_later_meetings(now, rules, std::move(matches), head);
   decision<event> result;
   put_back(now, taken.has_rules() ? &taken.rules() : nullptr, matches, reason, result);
@@ -236,7 +197,7 @@ decided<event> take_back(const state& now, int place, const DecisionUndo& messag
   undone.set_undone(static_cast<uint32_t>(place));
   result.record(std::move(undone));
   result.answer_with(answer_to_undo(now, matches));
-  return go_on(now, std::move(result), message.confirm());
+  return go_on(now, std::move(result), message.confirm(), decision_kind::undo);
 }
 
 phrase changed_by_wider_decision(const state& now, const Fixture& match, const std::string& team) {
@@ -257,6 +218,8 @@ decided<event> take_back_match(const state& now, const DecisionUndo& message, co
   if (!fixture)
     return tl::unexpected{fixture.error()};
   const auto& x = **fixture;
+  if (auto over = is_superseded(x) ? std::nullopt : check_match_decidable(now, x))
+    return tl::unexpected{*over};
   auto place = find_decision(now, [&x](auto& one) {
     for (int i = 0; i < one.before_size(); ++i)
       if (one.before(i).number() == x.number() && one.revisions(i) == x.revision())
@@ -276,6 +239,10 @@ decided<event> take_back_match(const state& now, const DecisionUndo& message, co
   auto done = fixture_manager::decide(now, withdraw, head);
   if (!done)
     return done;
+  // The first event is the removal, and the others are its consequences.
+  if (auto broken = check_invariants({now, std::span{done->events}.first(1), decision_kind::undo}))
+    return tl::unexpected{*broken};
+  retract_ruling(first_result_in_force(now, x.number()), *done);
   done->answer_with(changes_of(1, phrase("result.undone", "The result of {match} was undone.",
                                          {{"match", match_phrase(now.teams(), x)}})));
   return done;
@@ -314,39 +281,12 @@ tl::expected<SeasonRules, refusal> rules_without_cancelled(const state& now,
   return rules;
 }
 
-bool is_possible_score(const Score& x) {
-  return std::max(x.home(), x.away()) <= max_goals && Award_IsValid(x.award())
-         && std::max(x.shootout_home(), x.shootout_away()) <= league::max_shoot_out_goals;
-}
-
-/// Why a season cannot have had this match. It comes from outside, like any other input.
-std::optional<phrase> check_restored_values(const state& now, const RestoredMatch& match,
-                                            const Fixture& present) {
+/// What is wrong with the texts and scorers of a match, which come from outside like other input.
+std::optional<phrase> check_restored_input(const RestoredMatch& match) {
   const auto& x = match.fixture();
-  if (x.home() == x.away() || !index_of_team(now.teams(), x.home())
-      || !index_of_team(now.teams(), x.away()))
-    return "A match must be between two different teams in the division.";
-  if (x.play_off() != present.play_off() || x.decider() != present.decider()
-      || (x.play_off() && (x.home() != present.home() || x.away() != present.away())))
-    return "A play-off or decider cannot become another kind of match, and the teams of a play-off "
-           "cannot be changed.";
-  const auto place_of = [](const Fixture& one) {
-    return std::tuple{one.stage(), one.tie(), one.group(), one.leg(), is_superseded(one)};
-  };
-  if (place_of(x) != place_of(present)
-      || (x.stage() > 0
-          && (!has_same_teams(x, present) || x.state() == REMOVED || is_superseded(x))))
-    return "A cup's bracket decides which matches it has, so their teams and places cannot be "
-           "restored. Undo the result or the draw that changed them.";
-  const auto fits_score = x.state() == SCHEDULED || x.state() == ABANDONED;
-  if (!FixtureState_IsValid(x.state()) || x.state() == PLAYED || x.state() == AWARDED
-      || (x.has_score() && !fits_score) || !MatchCause_IsValid(x.cause()))
-    return "A match with a score must be SCHEDULED or ABANDONED. A match without one can also be "
-           "POSTPONED, VOID or REMOVED.";
-  if (!is_possible_score(x.score()) || !is_possible_score(x.former_score()))
-    return too_many_goals();
   constexpr size_t longest_match_bytes = 8'192;
-  if (!x.warnings().empty() || x.ByteSizeLong() > longest_match_bytes)
+  if (!x.warnings().empty() || !MatchCause_IsValid(x.cause())
+      || x.ByteSizeLong() > longest_match_bytes)
     return "Send the match exactly as it appears in the history entry.";
   for (const auto* name : {&x.round(), &x.ground(), &x.ground_id(), &x.pitch()})
     if (auto wrong
@@ -363,28 +303,9 @@ std::optional<phrase> check_restored_values(const state& now, const RestoredMatc
   return std::nullopt;
 }
 
-/// A play-off may be restored as far as the ordinary commands could change it.
-std::optional<refusal> check_restored_play_off(const state& now, const Fixture& earlier,
-                                               const Fixture& present, const header& head) {
-  const auto refusal_of = [&](auto message) -> std::optional<refusal> {
-    message.set_number(present.number());
-    if constexpr (requires { message.score(); })
-      *message.mutable_score() = earlier.score();
-    const auto tried = fixture_manager::decide(now, message, head);
-    return tried ? std::nullopt : std::optional{tried.error()};
-  };
-  if (is_void(earlier))
-    return refusal{CONFLICT, play_off_needs_winner(now, present)};
-  if (has_same_score(earlier, present))
-    return now.completed() ? check_decidable(now) : std::nullopt;
-  if (!earlier.has_score())
-    return refusal_of(ResultWithdraw{});
-  return present.has_score() ? refusal_of(ResultCorrect{}) : refusal_of(ResultCreate{});
-}
-
+/// Refuses a match that is not as the sender saw it.
 std::optional<refusal> check_restored_match(const state& now, const SeasonRestore& message,
-                                            const SeasonRules& rules, const RestoredMatch& match,
-                                            const header& head) {
+                                            const RestoredMatch& match) {
   const auto& x = match.fixture();
   const auto found = fixture_of_any_state(now, x.number());
   if (!found)
@@ -394,23 +315,23 @@ std::optional<refusal> check_restored_match(const state& now, const SeasonRestor
     return refusal{CONFLICT, phrase("match.changed-since-seen",
                                     "{match} has changed since you saw it. Check it and try again.",
                                     {{"match", match_phrase(now.teams(), present)}})};
-  if (auto wrong = check_restored_values(now, match, present))
+  // A decision about a team or the season can be undone after later changes to its matches.
+  if (message.ruling() != 0 && message.decision_case() == SeasonRestore::DECISION_NOT_SET
+      && ruling_in_force(now, x.number()) != message.ruling())
+    return changed_since_decision(now, present);
+  if (auto wrong = check_restored_input(match))
     return refusal{INVALID_ARGUMENT, *wrong};
-  if (x.play_off())
-    return check_restored_play_off(now, x, present, head);
-  if (auto over = check_decidable(now); over && (now.completed() || is_league_match(x)))
-    return over;
-  // In a division, `go_on` voids or awards a match that would be open against a team that has left.
-  const auto has_left
-    = rules.cup()
-        ? is_struck(rules, x) || (message.has_withdrawn_team() && has_withdrawn_team(rules, x))
-        : is_struck(rules, x) && is_void(present) && !message.has_withdrawn_team();
-  if (has_left && is_open(x) && !is_open(present))
-    return refusal{CONFLICT, phrase("match.team-withdrawn",
-                                    "{match} cannot be played, because one of the teams has "
-                                    "withdrawn. Undo that withdrawal first.",
-                                    {{"match", match_phrase(now.teams(), x)}})};
   return std::nullopt;
+}
+
+/// An import's undo does not name the import if that has no rulings.
+decision_kind kind_of_restore(const state& now, const SeasonRestore& message) {
+  const auto undoes_split = [&](const SeasonImport& x) {
+    return message.import() == (x.ruling_after() > 0 ? x.import() : "") && has_made_split(x);
+  };
+  return message.ruling() == 0 && std::ranges::any_of(now.imports(), undoes_split)
+           ? decision_kind::undo_with_split
+           : decision_kind::undo;
 }
 
 /// Earlier rules and names are checked and recorded as season.update does it. Matches that the
@@ -425,7 +346,9 @@ decided<event> update_back(const state& now, const SeasonRestore& message, const
   if (message.has_rules())
     *update.mutable_rules() = message.rules();
   auto updated = fixture_manager::decide(now, update, head);
-  if (!updated || message.matches().empty())
+  const auto changes_meetings
+    = message.has_rules() && usual_meetings(message.rules()) != usual_meetings(now.rules());
+  if (!updated || (message.matches().empty() && !changes_meetings))
     return updated;
   decision<event> result;
   auto matches = message.matches();
@@ -438,7 +361,66 @@ decided<event> update_back(const state& now, const SeasonRestore& message, const
   put_back(now, nullptr, matches, {}, result);
   result.answer_with(answer_to_undo(now, matches));
   remember_decision(now, {}, result);
-  return go_on(now, std::move(result), message.confirm());
+  return go_on(now, std::move(result), message.confirm(), decision_kind::undo);
+}
+
+decided<event> restore_earlier_state(const state& now, const SeasonRestore& message,
+                                     const header& head) {
+  if (message.has_reopen()) {
+    SeasonReopen reopen;
+    reopen.set_league(message.league());
+    reopen.set_season(message.season());
+    reopen.set_reason(message.reason());
+    return fixture_manager::decide(now, reopen, head);
+  }
+  if (message.has_rules() || !message.league_name().empty())
+    return update_back(now, message, head);
+  const auto rules = rules_without_cancelled(now, message);
+  const auto has_decision = message.decision_case() != SeasonRestore::DECISION_NOT_SET;
+  decision<event> result;
+  put_back(now, has_decision ? &*rules : nullptr, message.matches(), {}, result);
+  result.events.front().set_reason(message.reason());
+  result.answer_with(answer_to_undo(now, message.matches()));
+  // At most one of these is set.
+  remember_decision(
+    now, message.adjustment().team() + message.withdrawn_team() + message.merged_team(), result);
+  return go_on(now, std::move(result), message.confirm(), kind_of_restore(now, message));
+}
+
+/// Refuses a message that is malformed or out of date.
+std::optional<refusal> check_restore_message(const state& season, const SeasonRestore& message) {
+  if (!season_exists(season))
+    return refusal{NOT_FOUND, no_such_season(message.league(), message.season())};
+  if (auto wrong = check_decision(message.reason(), {}))
+    return refusal{INVALID_ARGUMENT, *wrong};
+  if (auto unknown = check_ruling_exists(season, message.ruling()))
+    return unknown;
+  const auto has_decision = message.decision_case() != SeasonRestore::DECISION_NOT_SET;
+  const auto is_renaming = !message.league_name().empty();
+  if (has_decision || is_renaming ? !message.has_revision() : message.matches().empty())
+    return refusal{INVALID_ARGUMENT, "Give the matches to restore, or a decision with `revision`."};
+  if ((message.has_reopen() && (!message.reopen() || !message.matches().empty()))
+      || (is_renaming && has_decision && !message.has_rules()))
+    return refusal{INVALID_ARGUMENT,
+                   "`reopen` must be true and cannot be combined with `matches`. `league_name` "
+                   "cannot be combined with any decision except `rules`."};
+  if (message.matches_size() > max_restored_matches)
+    return refusal{TOO_LARGE, phrase("match.too-many-to-restore",
+                                     "At most {most} matches can be restored at once.",
+                                     {{"most", max_restored_matches}})};
+  if (auto stale = check_seen_revision(
+        message, [&] { return rules_revision(season); }, season.league_name()))
+    return stale;
+  if (const auto rules = rules_without_cancelled(season, message); !rules)
+    return rules.error();
+  std::set<uint32_t> numbers;
+  for (const auto& match : message.matches()) {
+    if (!numbers.insert(match.fixture().number()).second)
+      return refusal{INVALID_ARGUMENT, "List each match only once."};
+    if (auto wrong = check_restored_match(season, message, match))
+      return wrong;
+  }
+  return std::nullopt;
 }
 
 } // namespace
@@ -457,71 +439,38 @@ uint32_t rules_revision(const state& season) {
 
 std::optional<refusal> check_restore(const state& season, const SeasonRestore& message,
                                      const header& head) {
-  if (!season_exists(season))
-    return refusal{NOT_FOUND, no_such_season(message.league(), message.season())};
-  if (auto wrong = check_decision(message.reason(), {}))
-    return refusal{INVALID_ARGUMENT, *wrong};
-  const auto has_decision = message.decision_case() != SeasonRestore::DECISION_NOT_SET;
-  const auto is_renaming = !message.league_name().empty();
-  if (has_decision || is_renaming ? !message.has_revision() : message.matches().empty())
-    return refusal{INVALID_ARGUMENT, "Give the matches to restore, or a decision with `revision`."};
-  if ((message.has_reopen() && (!message.reopen() || !message.matches().empty()))
-      || (is_renaming && has_decision && !message.has_rules()))
-    return refusal{INVALID_ARGUMENT,
-                   "`reopen` must be true and cannot be combined with `matches`. `league_name` "
-                   "cannot be combined with any decision except `rules`."};
-  if (message.matches_size() > max_restored_matches)
-    return refusal{TOO_LARGE, phrase("match.too-many-to-restore",
-                                     "At most {most} matches can be restored at once.",
-                                     {{"most", max_restored_matches}})};
-  if (auto stale = check_seen_revision(
-        message, [&] { return rules_revision(season); }, season.league_name()))
-    return stale;
-  if (message.has_reopen())
-    return season.next_season().empty() ? std::nullopt : check_decidable(season);
-  if (auto over = has_decision ? check_decidable(season) : std::nullopt)
-    return over;
-  const auto rules = rules_without_cancelled(season, message);
-  if (!rules)
-    return rules.error();
-  if (auto wrong = check_returning_teams(season, *rules))
+  const auto refusal_of_command = [&]() -> std::optional<refusal> {
+    const auto tried = fixture_manager::decide(season, message, head);
+    return tried ? std::nullopt : std::optional{tried.error()};
+  };
+  if (message.has_reopen() || message.has_rules() || !message.league_name().empty())
+    return refusal_of_command();
+  if (auto wrong = check_restore_message(season, message))
     return wrong;
-  std::set<uint32_t> numbers;
-  for (const auto& match : message.matches()) {
-    if (!numbers.insert(match.fixture().number()).second)
-      return refusal{INVALID_ARGUMENT, "List each match only once."};
-    if (auto wrong = check_restored_match(season, message, *rules, match, head))
-      return wrong;
-  }
-  // `go_on` gives a team that is back the right number of meetings.
-  return message.has_rules() || message.has_withdrawn_team()
-           ? std::nullopt
-           : check_meetings(season, *rules, message.matches(), head);
+  std::vector<event> events(1);
+  *events.front().mutable_changed() = as_changed(message.matches());
+  if (message.decision_case() != SeasonRestore::DECISION_NOT_SET)
+    *events.emplace_back().mutable_ruled() = *rules_without_cancelled(season, message);
+  if (auto broken = check_invariants({season, events, kind_of_restore(season, message)}))
+    return broken;
+  // Only the whole table shows whether other teams would have qualified.
+  return has_play_offs(season) ? refusal_of_command() : std::nullopt;
 }
 
 decided<event> fixture_manager::decide(const state& now, const SeasonRestore& message,
                                        const header& head) {
-  if (auto wrong = check_restore(now, message, head))
+  if (auto wrong = check_restore_message(now, message))
     return tl::unexpected{*wrong};
-  if (message.has_reopen()) {
-    SeasonReopen reopen;
-    reopen.set_league(message.league());
-    reopen.set_season(message.season());
-    reopen.set_reason(message.reason());
-    return decide(now, reopen, head);
-  }
-  if (message.has_rules() || !message.league_name().empty())
-    return update_back(now, message, head);
-  const auto rules = rules_without_cancelled(now, message);
-  const auto has_decision = message.decision_case() != SeasonRestore::DECISION_NOT_SET;
-  decision<event> result;
-  put_back(now, has_decision ? &*rules : nullptr, message.matches(), {}, result);
-  result.events.front().set_reason(message.reason());
-  result.answer_with(answer_to_undo(now, message.matches()));
-  // At most one of these is set.
-  remember_decision(
-    now, message.adjustment().team() + message.withdrawn_team() + message.merged_team(), result);
-  return go_on(now, std::move(result), message.confirm());
+  auto made = restore_earlier_state(now, message, head);
+  if (!made)
+    return made;
+  retract_ruling(message.ruling(), *made);
+  if (const auto import = std::ranges::find(now.imports(), message.import(), &SeasonImport::import);
+      import != now.imports().end())
+    for (const auto& match : message.matches())
+      for (const auto id : rulings_of_import(now, *import, match.fixture().number()))
+        retract_ruling(id, *made);
+  return made;
 }
 
 void remember_decision(const state& now, const std::string& team, decision<event>& result) {
@@ -552,17 +501,23 @@ decided<event> fixture_manager::decide(const state& now, const DecisionUndo& mes
     return refuse(NOT_FOUND, no_such_season(message.league(), message.season()));
   if (auto wrong = check_decision(message.reason(), {}))
     return refuse(INVALID_ARGUMENT, *wrong);
-  if (auto over = check_decidable(now))
-    return tl::unexpected{*over};
   if (message.number() > 0 && !message.team().empty())
     return refuse(INVALID_ARGUMENT, phrase("season.undo-match-and-team",
                                            "Give either a match number or a team, but not both."));
   if (message.number() > 0)
     return take_back_match(now, message, head);
+  // A play-off draw leaves no decisions to find, so name it first.
+  if (auto over = check_decidable(now))
+    return tl::unexpected{*over};
   auto place = find_decision(
     now, [&message](auto& x) { return x.team() == message.team() && !is_about_matches_alone(x); });
   if (place)
     return take_back(now, *place, message, head);
+  if (has_split_already(now.rules()))
+    return refuse(NOT_FOUND, phrase("season.nothing-to-undo-since-split",
+                                    "There is no such decision to undo since {division} split. For "
+                                    "an earlier one, see the league's history.",
+                                    {{"division", now.league_name()}}));
   if (message.team().empty())
     return refuse(NOT_FOUND, phrase("season.nothing-to-undo",
                                     "There is no decision about the {season} season to undo. To "

@@ -16,8 +16,8 @@ inline constexpr int max_restored_matches = 1'024;
 /// The revision of a season's name, rules and decisions.
 uint32_t rules_revision(const FixtureManagerState& season);
 
-/// Why a season.restore is refused, if it is. A change of rules may still be refused as
-/// season.update or season.reopen would be.
+/// Why a season.restore in a division would be refused, if it would. It copies the season only for
+/// an undo of its rules or its end, or after a play-off draw.
 std::optional<refusal> check_restore(const FixtureManagerState& season,
                                      const SeasonRestore& message, const header& head = {});
 

@@ -36,6 +36,20 @@ test('a knock-out with a bye, late entrants, replays, two legs and a walkover', 
   for (const note of [/Elm play again/, /awarded to Hay/, /Ivy v Hay, so that leg is void/]) assert.match(notes.join('\n'), note);
 });
 
+test("one tie's first leg may come after another tie's second leg", context => {
+  const desk = new Desk(context);
+  const file = sheet(desk, [
+    '"Semi-final, 1st leg",01,Ash,Bay,1-0',
+    '"Semi-final, 2nd leg",04,Bay,Ash,0-0',
+    '"Semi-final, 1st leg",15,Cob,Dun,2-0',
+    '"Semi-final, 2nd leg",22,Dun,Cob,1-0',
+    'Final,29,Ash,Cob,1-2'
+  ]);
+  const { rounds, winner } = desk.import(file);
+  const dates = rounds[0].ties.flatMap(tie => tie.matches.map(x => x.date.slice(-2)));
+  assert.deepEqual([winner, dates], ['Cob', ['01', '04', '15', '22']]);
+});
+
 test('a drawn tie without a winner is refused, and nothing is stored', context => {
   const desk = new Desk(context);
   const rows = ['Semi-final,01,Ash,Bay,1-0', 'Semi-final,01,Cob,Dun,2-0'];

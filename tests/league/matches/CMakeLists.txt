@@ -5,7 +5,9 @@ touchline_tests(matches_tests
 
 touchline_node_test(match_routes_test match_routes_test.mjs)
 touchline_node_test(suspensions_test suspensions_test.mjs LABELS cluster)
+touchline_node_test(carried_suspensions_test carried_suspensions_test.mjs)
 touchline_node_test(today_test today_test.mjs LABELS api)
 touchline_node_test(departures_test departures_test.mjs)
 touchline_node_test(departure_orders_test departure_orders_test.mjs)
+touchline_node_test(invariants_test invariants_test.mjs)
 touchline_node_test(match_day_test match_day_test.mjs LABELS cluster)
