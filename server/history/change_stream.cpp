@@ -53,6 +53,12 @@ void change_stream::note_sum(history_fact fact, const change_options& options, u
   add(std::move(fact), options, before, sum);
 }
 
+void change_stream::track(history_entry& entry, const touched_subject& touched) {
+  entry.mark = undo_log_.add(entry.id, 0, {touched},
+                             touched.before == touched.after ? undo_links{}
+                                                             : undo_log_.links_of_setting(touched));
+}
+
 void change_stream::add(history_fact fact, const change_options& options, uint64_t before,
                         uint64_t after) {
   auto entry = new_entry();
@@ -61,7 +67,7 @@ void change_stream::add(history_fact fact, const change_options& options, uint64
     auto subject = options.subject.empty()
                      ? fmt::format("{}/{}/{}", static_cast<int>(fact.kind), fact.team, fact.key)
                      : options.subject;
-    entry.mark = tracker_.note(entry.id, {{std::move(subject), before, after}});
+    track(entry, {std::move(subject), before, after});
   }
   if (!options.is_shown)
     return;
@@ -85,13 +91,13 @@ void change_stream::complete(history_entry& entry, history_log& log) const {
   entry.is_latest = latest != latest_.end() && latest->second.serial == entry.serial;
   if (entry.is_latest)
     entry.replaced = latest->second.replaced;
-  if (log.query.with_undo && is_still_undoable(tracker_, entry))
+  if (log.query.with_undo && is_still_undoable(undo_log_, entry))
     offer(entry, fact, log);
 }
 
 std::size_t change_stream::state_bytes() const {
   constexpr std::size_t bytes_per_thing = 256;
-  return tracker_.bytes() + ((latest_.size() + sums_.size()) * bytes_per_thing) + own_bytes();
+  return undo_log_.bytes() + ((latest_.size() + sums_.size()) * bytes_per_thing) + own_bytes();
 }
 
 } // namespace touchline::server

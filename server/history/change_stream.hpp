@@ -77,9 +77,7 @@ public:
 
 protected:
   /// Lets an entry that the stream adds itself be undone, or undo an earlier one.
-  void track(history_entry& entry, touched_subject touched) {
-    entry.mark = tracker_.note(entry.id, {std::move(touched)});
-  }
+  void track(history_entry& entry, const touched_subject& touched);
 
   /// Moves on to the next event, which belongs to `record`.
   void begin_event(const Record& record);
@@ -107,7 +105,7 @@ private:
   /// Events so far.
   uint64_t serial_ = 0;
   uint32_t command_ = 0;
-  undo_tracker tracker_;
+  undo_log undo_log_;
   std::map<std::string, uint64_t> sums_;
   std::map<thing, latest_change> latest_;
 };

@@ -77,6 +77,7 @@ void offer_cup_undo(const actors::FixtureManagerState& cup, const history_fact& 
     offer_if_accepted(cup, std::move(command), entry);
   } else if (fact.kind == HistoryEntry::CUP_ROUND_CHANGED) {
     auto command = earlier_round(fact);
+    command.set_ruling(entry.mark->ruling);
     command.set_revision(cup.cup().revision());
     offer_if_accepted(cup, std::move(command), entry);
   }

@@ -37,10 +37,10 @@ history_entry history_stream::entry_for(const Record& record, uint64_t serial,
   return entry;
 }
 
-bool is_still_undoable(const undo_tracker& tracker, history_entry& entry) {
+bool is_still_undoable(const undo_log& changes, history_entry& entry) {
   if (!entry.mark)
     return false;
-  if (tracker.is_current(*entry.mark))
+  if (changes.is_current(*entry.mark))
     return true;
   entry.state = entry.mark->is_undone ? HistoryEntry::UNDONE : HistoryEntry::CHANGED_SINCE;
   return false;

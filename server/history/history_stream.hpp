@@ -3,7 +3,7 @@
 
 #include "messages/runtime/catalogue.hpp"
 #include "server/history/entry_index.hpp"
-#include "server/history/undo_tracker.hpp"
+#include "server/history/undo_log.hpp"
 #include "server/shared/reads/stream_folds.hpp"
 
 #include <cstdint>
@@ -52,7 +52,7 @@ private:
 };
 
 /// Sets the state of an entry that is undone or has been overtaken. True if it is neither.
-bool is_still_undoable(const undo_tracker& tracker, history_entry& entry);
+bool is_still_undoable(const undo_log& changes, history_entry& entry);
 
 /// Makes a message of the catalogue the undo of an entry.
 void offer_undo(history_entry& entry, uint32_t number, const google::protobuf::Message& command);

@@ -6,7 +6,7 @@
 #include "messages/runtime/text.hpp"
 #include "server/history/history_log.hpp"
 #include "server/history/history_text.hpp"
-#include "server/history/undo_tracker.hpp"
+#include "server/history/undo_log.hpp"
 #include "server/shared/reads/known_seasons.hpp"
 #include "touchline/entity.hpp"
 
@@ -129,6 +129,7 @@ tl::expected<LeagueHistory, refusal> read_league_history(history_reader& reader,
       x.add_leagues(present_key(key));
     if (entry.mark && entry.mark->undoes)
       x.set_undoes(entry.mark->undoes->id);
+    x.set_ruling(entry.mark ? entry.mark->ruling : 0);
     x.set_state(entry.state);
     set_obstacle(entry.obstacle, x);
     if (entry.state != HistoryEntry::UNDOABLE)

@@ -12,6 +12,9 @@
 #include "server/history/season_facts.hpp"
 #include "server/shared/reads/privacy_facts.hpp"
 #include "text/percent_encoding.hpp"
+#include "server/history/season_rulings.hpp"
+#include "actors/league/fixture_manager/rulings.hpp"
+#include "actors/league/fixture_manager/season_invariants.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -62,6 +65,12 @@ bool has_fact(const history_entry& entry, HistoryEntry::Kind kind) {
 
 bool is_undo_message(uint32_t number) {
   return number == number_of<SeasonRestore> || number == number_of<DecisionUndo>;
+}
+
+bool is_cancellation(HistoryEntry::Kind kind) {
+  return kind == HistoryEntry::ADJUSTMENT_REMOVED || kind == HistoryEntry::WITHDRAWAL_CANCELLED
+         || kind == HistoryEntry::MERGER_CANCELLED || kind == HistoryEntry::EARLY_END_CANCELLED
+         || kind == HistoryEntry::CUP_DRAW_CANCELLED || kind == HistoryEntry::IMPORT_UNDONE;
 }
 
 /// Whether an entry says something that no other one does.
@@ -145,7 +154,7 @@ public:
 
   void add_schedule_parts(uint32_t change, bool is_undo, std::vector<schedule_part>& out) const {
     for (auto [at, end] = schedule_parts_.equal_range({change, is_undo}); at != end; ++at)
-      out.push_back({entries().unpack(at->second), tracker_.is_current(*at->second.mark)});
+      out.push_back({entries().unpack(at->second), rulings_.log().is_current(*at->second.mark)});
   }
 
   bool has_results() const { return std::ranges::any_of(season().fixtures(), &Fixture::has_score); }
@@ -153,7 +162,7 @@ public:
   bool was_changed_after(const std::string& id) const { return last_change_id_ > id; }
 
 private:
-  std::size_t state_bytes() const override { return season().SpaceUsedLong() + tracker_.bytes(); }
+  std::size_t state_bytes() const override { return season().SpaceUsedLong() + rulings_.log().bytes(); }
 
   const actors::FixtureManagerState& season() const { return follower_.state(); }
 
@@ -191,7 +200,7 @@ private:
     entry.leagues = {owner()};
     entry.facts = std::move(facts);
     entry.reason = std::move(reason);
-    track(entry, has_new_rules);
+    track(entry, actors::ruling_in(events), has_new_rules);
     if (is_silent)
       return;
     if (entry.cause.from().empty() || schedule)
@@ -205,10 +214,14 @@ private:
                               entries().groups().at(group).back());
   }
 
-  void track(history_entry& entry, bool has_new_rules) {
+  void track(history_entry& entry, const SeasonRuling& ruling, bool has_new_rules) {
     std::vector<touched_subject> touched;
-    for (const auto& fact : entry.facts)
+    std::vector<std::string> cancelled;
+    for (const auto& fact : entry.facts) {
       add_touched(fact, touched);
+      if (is_cancellation(fact.kind))
+        cancelled.push_back(touched.back().subject);
+    }
     // Events replace the rules as a whole, so only a comparison says whether these changed.
     if (has_new_rules) {
       const auto rules = content_hash(0, without_decisions(season().rules()));
@@ -220,13 +233,17 @@ private:
         || has_fact(entry, HistoryEntry::CUP_CREATED)
         || has_fact(entry, HistoryEntry::SEASON_REMOVED))
       list_id_ = entry.id;
-    entry.mark
-      = tracker_.note(entry.id, std::move(touched), is_undo_message(entry.cause.message()));
+    entry.mark = rulings_.add({.id = entry.id,
+                               .touched = std::move(touched),
+                               .cancelled = std::move(cancelled),
+                               .is_undo_command = is_undo_message(entry.cause.message()),
+                               .is_setting = entry.facts.empty()},
+                              ruling);
     for (const auto& fact : entry.facts)
       track_withdrawal(fact, entry.mark);
   }
 
-  /// A cancellation may change other matches than its withdrawal did, so the tracker can miss it.
+  /// An old cancellation may change other matches than its withdrawal did, so its values hide it.
   void track_withdrawal(const history_fact& fact, const std::shared_ptr<undo_mark>& mark) {
     if (fact.kind == HistoryEntry::TEAM_WITHDRAWN && !season().rules().cup())
       withdrawals_[fact.team] = mark;
@@ -382,7 +399,7 @@ private:
     }
   }
 
-  /// Whether a cup still has a match or round as a fact left it. The tracker does not see what the
+  /// Whether a cup still has a match or round as a fact left it. The log does not see what the
   /// bracket or cup.update has done to it since.
   bool is_still_in_cup(const history_fact& fact) const {
     if (fact.kind == HistoryEntry::CUP_ROUND_CHANGED) {
@@ -404,7 +421,7 @@ private:
   }
 
   bool is_undoable_in_cup(history_entry& entry) const {
-    if (entry.id < list_id_ || !is_still_undoable(tracker_, entry))
+    if (entry.id < list_id_ || !is_still_undoable(rulings_.log(), entry))
       return false;
     if (std::ranges::all_of(entry.facts, [this](auto& x) { return is_still_in_cup(x); }))
       return true;
@@ -428,13 +445,19 @@ private:
     if (const auto about = std::ranges::find_if(entry.facts, is_cup_change, &history_fact::kind);
         about != entry.facts.end())
       return offer_cup_undo(season(), *about, entry);
+    if (has_fact(entry, HistoryEntry::DIVISION_SPLIT)) {
+      entry.state = HistoryEntry::CLOSED;
+      entry.obstacle = actors::split_prevents_undo(season());
+      return;
+    }
     SeasonRestore command;
     command.set_league(owner());
     command.set_season(key());
+    command.set_ruling(entry.mark->ruling);
     if (entry.facts.empty() || entry.id < list_id_
         || !std::ranges::all_of(entry.facts,
                                 [&](auto& x) { return add_opposite(entry, x, command); })
-        || !(is_withdrawal_in_force(entry) || is_still_undoable(tracker_, entry)))
+        || !(is_withdrawal_in_force(entry) || is_still_undoable(rulings_.log(), entry)))
       return;
     if (command.reopen())
       command.clear_matches();
@@ -460,7 +483,7 @@ private:
   season_follower follower_;
   copied_reasons copied_;
   int64_t order_ms_ = 0;
-  undo_tracker tracker_;
+  season_rulings rulings_;
   uint64_t rules_value_ = 0;
   /// Of the entry that created or removed the fixture list last.
   std::string list_id_;

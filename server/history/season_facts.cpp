@@ -4,6 +4,7 @@
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "messages/league/matches/match_rules.hpp"
+#include "actors/league/fixture_manager/rulings.hpp"
 
 #include <algorithm>
 #include <set>
@@ -114,6 +115,7 @@ void season_follower::take(const actors::FixtureManagerEvent& event,
   if (!event.has_changed() || event.typed_causes() || !changed.joined().empty()
       || !std::ranges::all_of(changed.fixtures(), is_known))
     return actors::fixture_manager::apply(state_, event);
+  actors::apply_ruling(event, state_);
   // `apply` would count the whole season again for each change. `finish` does that once.
   for (const auto& x : changed.fixtures()) {
     const auto place = static_cast<int>(x.number()) - 1;
@@ -198,6 +200,9 @@ void season_follower::describe(const actors::FixtureManagerEvent& event) {
     }
     case events::kRequested: {
       const auto& request = event.requested();
+      // An undo has opened it again.
+      if (request.state() == OPEN && request.request() <= state_.last_request())
+        break;
       auto& fact = request.state() == OPEN ? add(HistoryEntry::REQUEST_MADE, request.reason())
                                            : add(HistoryEntry::REQUEST_ANSWERED, request.answer());
       if (const auto* about = match(request.number()))

@@ -267,6 +267,8 @@ private:
       if (batch == nullptr || batch->matches_size() == actors::max_restored_matches)
         batch = &std::get<SeasonRestore>(out_.opening.emplace_back(SeasonRestore{}));
       batch->set_confirm(is_cup());
+      if (import_.ruling_after() > 0)
+        batch->set_import(import_.import());
       *batch->add_matches()->mutable_fixture() = x->second;
     }
     if (is_cup())

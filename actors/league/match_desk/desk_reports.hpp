@@ -20,6 +20,9 @@ tl::expected<const DeskMatch*, refusal> find_match(const MatchDeskState& now, ui
 tl::expected<const DeskMatch*, refusal> find_match_of(const MatchDeskState& now, uint32_t number,
                                                       const std::string& team);
 
+/// The match with a number, even if it was removed. Empty if there is none.
+const DeskMatch& match_or_none(const MatchDeskState& now, uint32_t number);
+
 /// An account is not the referee of the match with this number.
 phrase not_appointed(const std::string& account, uint32_t number);
 
@@ -37,6 +40,13 @@ ReportedMatch as_told(const MatchDeskState& now, const DeskMatch& match);
 
 /// Whether a match is open for anybody: one club waits for the other, or both for the league.
 bool is_in_question(const DeskMatch& match);
+
+/// The report whose score would become the result: the referee's, or else a club's.
+const KeptReport& leading_report(const DeskMatch& match);
+
+/// Whether a match's reports would enter a score again as soon as it has been undone.
+bool would_repeat_result(const MatchDeskState& now, const DeskMatch& match, const Score& undone,
+                         int64_t time_ms);
 
 /// When the only report of a match is enough, in milliseconds since 1970; 0 for never.
 int64_t enough_ms(const MatchDeskState& now, const DeskMatch& match);

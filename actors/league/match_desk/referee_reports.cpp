@@ -3,6 +3,8 @@
 #include "actors/league/compatibility/old_states.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/privacy/shown_people.hpp"
+#include "actors/league/match_desk/card_terms.hpp"
+#include "actors/league/match_desk/match_sides.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -12,10 +14,6 @@ namespace touchline::actors {
 namespace {
 
 using scorer_list = google::protobuf::RepeatedPtrField<Goal>;
-
-const std::string& team_on_side(const DeskMatch& match, bool away) {
-  return away ? match.fixture().away() : match.fixture().home();
-}
 
 const ReportedScorers& club_scorers(const DeskMatch& match, bool away) {
   return away ? match.away_scorers() : match.home_scorers();
@@ -40,12 +38,6 @@ bool has_same_scorer(const Goal& a, const Goal& b) {
          && (a.own_goal() || folded_name(a.player()) == folded_name(b.player()));
 }
 
-bool is_same_booking(const Card& a, const Card& b) {
-  const auto has_keys = !a.player().empty() && !b.player().empty();
-  return a.team() == b.team() && a.kind() == b.kind()
-         && (has_keys ? a.player() == b.player() : folded_name(a.name()) == folded_name(b.name()));
-}
-
 /// `items` without one match for each of `others`.
 template <class List, class Comparison>
 List unmatched_items(List items, const List& others, const Comparison& is_same) {
@@ -62,7 +54,7 @@ bool includes_scorers(const scorer_list& all, const scorer_list& part) {
 
 void remember_club_scorers(const MatchDeskEvent::Reported& reported, DeskMatch& match) {
   const auto& report = reported.report().report();
-  const auto& team = team_on_side(match, reported.away());
+  const auto& team = team_of_side(match.fixture(), reported.away());
   const auto& referee = match.referee_scorers();
   ReportedScorers club;
   *club.mutable_score() = report.score();
@@ -84,7 +76,7 @@ void remember_referee_scorers(const MatchDeskEvent::Reported& reported, DeskMatc
   *referee.mutable_score() = report.score();
   referee.set_was_disputed(before.was_disputed() && is_same_score(before.score(), report.score()));
   for (const auto away : {false, true}) {
-    const auto& team = team_on_side(match, away);
+    const auto& team = team_of_side(match.fixture(), away);
     const auto is_named = std::ranges::count(reported.teams(), team) > 0;
     if (!is_named && !covers_team(before, team, report.score()))
       continue;
@@ -137,7 +129,7 @@ void update_remembered_scorers(DeskMatch& match) {
 
 std::optional<scorer_list> prevailing_scorers(const DeskMatch& match, bool away,
                                               const Score& score) {
-  const auto& team = team_on_side(match, away);
+  const auto& team = team_of_side(match.fixture(), away);
   if (!covers_team(match.referee_scorers(), team, score))
     return std::nullopt;
   auto goals = goals_for_team(match.referee_scorers().goals(), team);
@@ -163,7 +155,7 @@ std::optional<ScorerDifference> scorer_difference(const DeskMatch& match, bool a
   if (!club.overruled())
     return std::nullopt;
   const auto& fixture = match.fixture();
-  const auto& team = team_on_side(match, away);
+  const auto& team = team_of_side(match.fixture(), away);
   const auto& score = fixture.has_score() ? fixture.score() : club.score();
   if (!covers_team(club, team, score) || !covers_team(match.referee_scorers(), team, score))
     return std::nullopt;

@@ -1,5 +1,4 @@
 #include "actors/league/match_desk/desk_reports.hpp"
-#include "actors/league/match_desk/tariff.hpp"
 #include "actors/league/season_phrases.hpp"
 
 #include "actors/league/age_limits.hpp"
@@ -22,6 +21,7 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/runtime/header.hpp"
 #include "messages/runtime/text.hpp"
+#include "actors/league/match_desk/match_fines.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -107,18 +107,6 @@ std::optional<refusal> check_tie(const state& now, const Fixture& match, const S
   return refusal_of_tie(verdict.problem, match_phrase(match), score);
 }
 
-/// Every side that has said something.
-std::vector<const KeptReport*> all_reports(const DeskMatch& match) {
-  std::vector<const KeptReport*> result;
-  if (match.has_referee())
-    result.push_back(&match.referee());
-  if (match.has_home())
-    result.push_back(&match.home());
-  if (match.has_away())
-    result.push_back(&match.away());
-  return result;
-}
-
 /// Dates a club's report. Repeating a score does not restart the time until it counts.
 void date_report(const DeskMatch& match, bool away, const header& head, KeptReport& made) {
   const auto& before = away ? match.away() : match.home();
@@ -179,9 +167,17 @@ void reverse_sides(DeskMatch& match) {
   match.mutable_home_exchanged()->Swap(match.mutable_away_exchanged());
   if (match.has_home_fine() || match.has_away_fine())
     match.mutable_home_fine()->Swap(match.mutable_away_fine());
+  if (match.home_reported_for() != match.away_reported_for())
+    std::swap(*match.mutable_home_reported_for(), *match.mutable_away_reported_for());
   match.clear_home();
   match.clear_away();
   match.clear_referee();
+}
+
+bool are_reports_agreed(const DeskMatch& match) {
+  return match.has_referee()
+         || (match.has_home() && match.has_away()
+             && is_same_score(match.home().report().score(), match.away().report().score()));
 }
 
 } // namespace
@@ -193,6 +189,12 @@ tl::expected<const DeskMatch*, refusal> find_match(const state& now, uint32_t nu
     if (const auto& x = now.matches(static_cast<int>(number) - 1); x.fixture().state() != REMOVED)
       return &x;
   return refuse(NOT_FOUND, no_such_match(now.season(), number));
+}
+
+const DeskMatch& match_or_none(const state& now, uint32_t number) {
+  return number >= 1 && number <= static_cast<uint32_t>(now.matches_size())
+           ? now.matches(static_cast<int>(number) - 1)
+           : DeskMatch::default_instance();
 }
 
 tl::expected<const DeskMatch*, refusal> find_match_of(const state& now, uint32_t number,
@@ -262,6 +264,10 @@ bool is_in_question(const DeskMatch& match) {
   return match.has_home() || match.has_away() || match.has_referee();
 }
 
+const KeptReport& leading_report(const DeskMatch& match) {
+  return match.has_referee() ? match.referee() : only_report(match);
+}
+
 int64_t enough_ms(const state& now, const DeskMatch& match) {
   const auto hours = rules_of(now).one_report_hours();
   if (hours == 0 || match.has_home() == match.has_away() || match.settling()
@@ -296,7 +302,7 @@ ReportedMatch as_told(const state& now, const DeskMatch& match) {
 }
 
 void settle(const DeskMatch& match, const state& now, decision<event>& result) {
-  const auto& said = *all_reports(match).front();
+  const auto& said = leading_report(match);
   ResultSettle message;
   message.set_league(now.league());
   message.set_season(now.season());
@@ -313,17 +319,25 @@ void settle(const DeskMatch& match, const state& now, decision<event>& result) {
 void settle_if_agreed(const DeskMatch& match, const state& now, decision<event>& result) {
   if (match.settling() || match.fixture().has_score() || !match.problem().empty())
     return;
-  const auto both_same
-    = match.has_home() && match.has_away()
-      && is_same_score(match.home().report().score(), match.away().report().score());
-  if (both_same || match.has_referee())
+  if (are_reports_agreed(match))
     settle(match, now, result);
+}
+
+bool would_repeat_result(const state& now, const DeskMatch& match, const Score& undone,
+                         int64_t time_ms) {
+  const auto due_ms = enough_ms(now, match);
+  return (are_reports_agreed(match) || (due_ms != 0 && due_ms <= time_ms))
+         && is_same_score(leading_report(match).report().score(), undone);
 }
 
 void apply_report(const event::Reported& fact, DeskMatch& match) {
   match.clear_problem();
   match.clear_phrase();
   remember_scorers(fact, match);
+  if (fact.referee() ? !fact.account().empty() : !fact.away())
+    match.set_home_reported_for(match.fixture().date());
+  if (fact.referee() ? !fact.account().empty() : fact.away())
+    match.set_away_reported_for(match.fixture().date());
   auto& side = *(fact.referee() ? match.mutable_referee()
                  : fact.away()  ? match.mutable_away()
                                 : match.mutable_home());

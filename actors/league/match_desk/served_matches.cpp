@@ -2,10 +2,16 @@
 
 #include "actors/league/local_date.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
+#include "actors/league/match_desk/displaced_notes.hpp"
 
 namespace touchline::actors {
 
 namespace {
+
+ResultNote::Unserved unserved_if_unplayed(const MatchDeskState& desk) {
+  return rules_of(desk).conceded_walkovers_serve() ? ResultNote::NEITHER_TEAM
+                                                   : ResultNote::CONCEDING_TEAM;
+}
 
 /// `before` is the match before it was awarded.
 ResultNote::Unserved unserved_in(const MatchDeskState& desk, const DeskMatch& before,
@@ -17,11 +23,19 @@ ResultNote::Unserved unserved_in(const MatchDeskState& desk, const DeskMatch& be
     = before.took_place() || before.fixture().state() == ABANDONED || is_in_question(before);
   if (award_of(told) == BY_GOALS || was_played)
     return ResultNote::NEITHER_TEAM;
-  return rules_of(desk).conceded_walkovers_serve() ? ResultNote::NEITHER_TEAM
-                                                   : ResultNote::CONCEDING_TEAM;
+  return unserved_if_unplayed(desk);
 }
 
-/// Cards show that a match was played before it was awarded.
+/// The note for a walkover of which the league has said whether the match was played.
+ResultNote note_as_stated(const MatchDeskState& desk, const DeskMatch& before, bool was_played) {
+  auto note = before.result_note();
+  note.set_number(before.fixture().number());
+  note.set_unserved(was_played ? ResultNote::NEITHER_TEAM : unserved_if_unplayed(desk));
+  note.set_not_played(!was_played);
+  return note;
+}
+
+/// Cards show that a match was played before it was awarded, unless the league has said otherwise.
 void add_unserved_teams(const DeskMatch& match, SharedRecord::Match& out) {
   const auto& fixture = match.fixture();
   const auto award = award_of(fixture);
@@ -29,7 +43,7 @@ void add_unserved_teams(const DeskMatch& match, SharedRecord::Match& out) {
   // The league may have replaced a withdrawal's walkover with its own decision.
   const auto is_both = unserved == ResultNote::BOTH_TEAMS && fixture.cause() == TEAM_WITHDREW;
   if (award == BY_GOALS || unserved == ResultNote::NEITHER_TEAM
-      || (!is_both && !match.sheet().cards().empty()))
+      || (!is_both && !match.sheet().cards().empty() && !match.result_note().not_played()))
     return;
   if (is_both || award != TO_HOME)
     out.add_unserved_by(fixture.home());
@@ -47,11 +61,13 @@ bool has_any_result(const Fixture& match) {
   return match.has_score() || match.has_former_score();
 }
 
-std::optional<ResultNote> note_for_result(const MatchDeskState& desk, const Fixture& told,
-                                          int64_t time_ms, std::string_view time_zone) {
-  const auto place = static_cast<int>(told.number()) - 1;
-  const auto& before
-    = place < desk.matches_size() ? desk.matches(place) : DeskMatch::default_instance();
+std::optional<ResultNote> note_for_result(const MatchDeskState& desk, const DeskNews& news,
+                                          const Fixture& told, int64_t time_ms) {
+  const auto& before = match_or_none(desk, told.number());
+  if (reinstates_result(news.ruling(), before, told))
+    return std::nullopt;
+  if (const auto& terms = terms_for_match(news.ruling(), told.number()); terms.has_played())
+    return note_as_stated(desk, before, terms.played());
   // Removing a withdrawn team's result makes the match a walkover in the same step. A desk from
   // before 0.4.0 learns of an earlier walkover's cause without a new revision.
   const auto replaces_result = told.cause() == TEAM_WITHDREW
@@ -63,7 +79,7 @@ std::optional<ResultNote> note_for_result(const MatchDeskState& desk, const Fixt
   note.set_unserved(unserved_in(desk, before, told));
   // A desk that is only now learning its season cannot tell when the result was entered.
   if (told.date().empty() && desk.known())
-    note.set_date(local_date(time_ms, time_zone));
+    note.set_date(local_date(time_ms, news.time_zone()));
   if (note.ByteSizeLong() == 0)
     return std::nullopt;
   note.set_number(told.number());
@@ -83,6 +99,7 @@ SharedRecord::Match match_for_suspensions(const DeskMatch& match) {
   if (has_any_result(fixture))
     out.mutable_score();
   add_unserved_teams(match, result);
+  result.set_result_ruling(match.rulings().entered());
   return result;
 }
 

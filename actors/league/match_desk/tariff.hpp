@@ -1,11 +1,9 @@
-// A competition's fines for cards, walkovers and late results. A fine keeps its amount if the
-// tariff changes later, and is refunded when its cause is undone.
+// A competition's tariff of fines for cards, walkovers and late results.
 #pragma once
 
 #include "actors/league/match_desk/match_desk.pb.h"
-#include "touchline/entity.hpp"
+#include "touchline/phrase.hpp"
 
-#include <cstdint>
 #include <optional>
 
 namespace touchline::actors {
@@ -14,23 +12,13 @@ namespace touchline::actors {
 inline constexpr uint32_t default_late_result_days = 2;
 inline constexpr uint32_t max_late_result_days = 60;
 
-/// The running time that clubs get for a result whose deadline passed during an outage.
-inline constexpr int64_t outage_grace_ms = int64_t{24} * 60 * 60'000;
-
 /// What is wrong with the fines in `rules`, if anything.
 std::optional<phrase> check_tariff(const DeskRules& rules);
 
-/// Fines the teams for the cards in `sheet`, and refunds the fines for the match's earlier sheet.
-void fine_for_cards(const MatchDeskState& desk, const DeskMatch& match, const MatchSheet& sheet,
-                    const header& head, decision<MatchDeskEvent>& result);
+const Money& tariff_for_card(const DeskRules& rules, const Card& card);
 
-/// Fines the teams that have not reported a result that was due by `time_ms`, unless an outage
-/// has kept them from it.
-void fine_for_late_results(const MatchDeskState& desk, int64_t time_ms, const header& head,
-                           decision<MatchDeskEvent>& result);
-
-/// Fines new walkovers, refunds the fines whose causes have gone, and notes when results are due.
-void apply_tariff(const MatchDeskState& before, const MatchDeskState& after, const header& head,
-                  decision<MatchDeskEvent>& result);
+/// A fine for one side of a match, as it would be issued today.
+TeamFine tariff_fine(const MatchDeskState& desk, const Fixture& match, bool away,
+                     FineCause::Offence offence, const Money& amount);
 
 } // namespace touchline::actors

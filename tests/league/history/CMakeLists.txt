@@ -4,4 +4,5 @@ touchline_test(slow_store_test SOURCES slow_store_test.cpp LINKS touchline_insta
 
 touchline_node_test(stored_history_test stored_history_test.mjs LABELS api)
 touchline_node_test(undo_property_test undo_property_test.mjs LABELS api)
+touchline_node_test(rulings_test rulings_test.mjs LABELS api)
 touchline_node_test(chat_test chat_test.mjs LABELS api)

@@ -1,5 +1,4 @@
-// Finds out from values alone which changes were undone, and which can be undone next. A change is
-// undone when a later one puts back exactly what it replaced, whichever command did that.
+// Which changes of a stream are in force, and so which can be undone next.
 #pragma once
 
 #include <cstddef>
@@ -25,6 +24,8 @@ struct touched_subject {
 struct undo_mark {
   /// Of its history entry.
   std::string id;
+  /// The ID of a season's ruling; 0 for any other change.
+  std::uint32_t ruling = 0;
   /// Sorted by subject.
   std::vector<touched_subject> touched;
   bool is_undone = false;
@@ -32,12 +33,29 @@ struct undo_mark {
   std::shared_ptr<undo_mark> undoes;
 };
 
-class undo_tracker {
+/// What a change does to earlier ones.
+struct undo_links {
+  std::vector<std::shared_ptr<undo_mark>> retracted = {};
+  std::vector<std::shared_ptr<undo_mark>> reinstated = {};
+};
+
+class undo_log {
 public:
-  /// Takes the next change. One that leaves all values as they were, such as a correction of
-  /// scorers, undoes another only if `is_undo_command`.
-  std::shared_ptr<undo_mark> note(std::string id, std::vector<touched_subject> touched,
-                                  bool is_undo_command = false);
+  /// Takes the next change. `touched` must be sorted by subject.
+  std::shared_ptr<undo_mark> add(std::string id, std::uint32_t ruling,
+                                 std::vector<touched_subject> touched, const undo_links& links);
+
+  /// What a change of a setting undoes. A setting is one value without consequences, so to set the
+  /// value before is to undo the change.
+  undo_links links_of_setting(const touched_subject& change) const;
+
+  /// The newest change of a subject that is in force, and its newest of all. Null for none.
+  std::shared_ptr<undo_mark> in_force(const std::string& subject) const;
+  std::shared_ptr<undo_mark> latest(const std::string& subject) const;
+
+  /// Whether a change is that one for all of its subjects.
+  bool is_in_force(const undo_mark& change) const;
+  bool is_latest(const undo_mark& change) const;
 
   /// Whether everything that a change touched is as it left it: nothing has happened since, or all
   /// of that was undone.
@@ -53,9 +71,7 @@ private:
     std::shared_ptr<undo_mark> last;
   };
 
-  bool is_on_top(const undo_mark& change) const;
-  bool is_last(const undo_mark& change) const;
-  void push(const std::shared_ptr<undo_mark>& change);
+  void push(const std::shared_ptr<undo_mark>& change, const std::string& subject);
 
   std::map<std::string, subject_log> logs_;
   std::size_t marks_ = 0;
