@@ -7,6 +7,7 @@
 #include "actors/league/revisions.hpp"
 #include "actors/league/site/site.hpp"
 #include "actors/league/sponsor_manager/sponsor_manager.hpp"
+#include "actors/league/team_manager/ledger_fines.hpp"
 #include "actors/league/team_manager/squad.hpp"
 #include "actors/league/team_manager/team.hpp"
 #include "actors/league/team_manager/team_manager.hpp"
@@ -169,6 +170,33 @@ void offer_player_undo(history_entry& entry, const history_fact& fact, const Tea
   offer_undo(entry, command);
 }
 
+/// The ID of the manual fine that a record issues, refunds or reinstates; 0 for none.
+uint32_t fine_named_by(const TeamFine& fine) {
+  return fine.id() != 0 ? fine.id() : fine.undoes();
+}
+
+/// Only records without an ID are paired by amount and reason.
+std::string fine_subject(const TeamFine& fine) {
+  if (const auto id = fine_named_by(fine); id != 0)
+    return fmt::format("fine/{}", id);
+  return fmt::format("fine/{}/{}/{}", std::abs(fine.amount().minor_units()),
+                     fine.amount().currency(), fine.reason());
+}
+
+void offer_fine_undo(history_entry& entry, const history_fact& fact,
+                     const actors::TeamState& team) {
+  auto command = history_as<TeamFine>(fact.after);
+  command.set_undoes(fine_named_by(command));
+  command.clear_id();
+  command.mutable_amount()->set_minor_units(-command.amount().minor_units());
+  command.set_revision(actors::ledger_revision(team.details()));
+  const auto refused = actors::check_fine_undo(team, command);
+  if (!refused)
+    return offer_undo(entry, command);
+  entry.state = refused->code == NOT_FOUND ? HistoryEntry::IRREVERSIBLE : HistoryEntry::UNDONE;
+  entry.obstacle = refused->text;
+}
+
 class team_stream final : public change_stream_of<actors::TeamEvent> {
 public:
   using change_stream_of::change_stream_of;
@@ -190,25 +218,18 @@ private:
     if (event.transferred().has_player())
       overtake({HistoryEntry::PLAYER, team().team(), event.transferred().player().player()});
     // Fines for cards go with their cards.
-    if (const auto& fine = event.fined(); event.has_fined() && is_from_outside()) {
-      const auto amount = fine.amount().minor_units();
+    if (const auto& fine = event.fined(); event.has_fined() && is_from_outside())
       note_sum({HistoryEntry::FINE, nullptr, history_copy(fine), team().team(), fine.reason(),
                 fine.reason()},
-               {.league = team().league(),
-                .subject = fmt::format("fine/{}/{}/{}", std::abs(amount), fine.amount().currency(),
-                                       fine.reason())},
-               static_cast<uint64_t>(amount));
-    }
+               {.league = team().league(), .subject = fine_subject(fine)},
+               static_cast<uint64_t>(fine.amount().minor_units()));
     actors::team::apply(state_, event);
   }
 
   void offer(history_entry& entry, const history_fact& fact, history_log&) const override {
     if (fact.kind == HistoryEntry::PLAYER)
       return offer_player_undo(entry, fact, team());
-    auto command = history_as<TeamFine>(fact.after);
-    command.mutable_amount()->set_minor_units(-command.amount().minor_units());
-    command.set_revision(actors::ledger_revision(team()));
-    offer_undo(entry, command);
+    offer_fine_undo(entry, fact, state_);
   }
 
   void note_player(const Player* before, const history_value& after) {
@@ -675,7 +696,8 @@ void restore_absent_desk_rules(const DeskRules& present, DeskRules& earlier) {
 
 uint64_t suspension_value(const history_value& value) {
   const auto& x = history_as<Suspension>(value);
-  if (x.matches() == 0 && x.number() == 0)
+  // A carried suspension without a date is one that the league has left as it was.
+  if (x.number() == 0 && (x.carried_from().empty() ? x.matches() == 0 : x.date().empty()))
     return 0;
   return std::hash<std::string>{}(fmt::format("{}/{}", x.matches(), x.reason()));
 }
@@ -687,7 +709,7 @@ public:
 private:
   void take_event(const actors::MatchDeskEvent& event) override {
     // A cup's settings follow its division's.
-    if (event.has_linked() || event.has_shared() || event.has_cleared())
+    if (event.has_linked() || event.has_shared() || event.has_cleared() || event.has_carried())
       actors::match_desk::apply(state_, event);
     // Undoing the start of the season discards its suspensions and settings.
     if (event.has_cleared()) {
@@ -707,7 +729,9 @@ private:
       return note({HistoryEntry::DESK_RULES, rules, history_copy(actors::rules_of(state_))},
                   {.league = owner()}, compared_as<DeskRules>(comparable_desk_rules));
     const auto& x = event.suspended();
-    const auto subject = fmt::format("{}/{}/{}", x.number(), x.player(), x.name());
+    auto subject = fmt::format("{}/{}/{}", x.number(), x.player(), x.name());
+    if (!x.carried_from().empty())
+      subject += '/' + x.carried_from(0);
     const auto after = history_copy(x);
     note({HistoryEntry::SUSPENSION, std::exchange(suspensions_[x.team() + '/' + subject], after),
           after, x.team(), subject, x.reason()},
@@ -747,6 +771,9 @@ private:
     command.set_matches(before.matches());
     command.set_reason(before.reason());
     command.set_this_competition_only(before.this_competition_only());
+    *command.mutable_carried_from() = after.carried_from();
+    command.set_restore_carried(!after.carried_from().empty() && before.date().empty());
+    command.set_keep_carried(after.carried_from().empty() && !state_.carried().empty());
     if (after.number() == 0 && before.matches() > 0) {
       command.set_date(before.date());
       *command.mutable_already_played() = before.already_played();

@@ -34,6 +34,7 @@ export class PaymentForm extends Component {
     const item = {
       team: club.team,
       kind,
+      ...(kind === 'WRITE_OFF' && { by_due_date: true }),
       date,
       title: title.trim(),
       amount: typedAmount(amount, currencyOf(balances))

@@ -12,6 +12,7 @@ import { tile } from '../components/figures.js';
 
 /** @param {Line} line */
 function documentKind({ entry, amount }) {
+  if (entry.reinstates) return 'adjustment';
   if (entry.reverses) return 'reversal';
   if (entry.kind === 'PAYMENT') return 'receipt';
   if (Number(amount) < 0) return 'credit';

@@ -3,6 +3,7 @@
 #include "actors/league/compatibility/old_states.hpp"
 #include "actors/league/revisions.hpp"
 #include "actors/league/team_manager/ledger.hpp"
+#include "actors/league/team_manager/ledger_fines.hpp"
 #include "actors/league/team_manager/ledger_reports.hpp"
 #include "actors/league/team_manager/squad.hpp"
 #include "actors/league/team_manager/team_phrases.hpp"
@@ -135,10 +136,13 @@ void apply_sign(TeamState& now, const event::Transferred& fact) {
   enter_player(now, fact.player());
 }
 
-void apply_pay(TeamDetails& details, const event::Transferred& fact) {
+void apply_pay(TeamState& now, const event::Transferred& fact) {
+  auto& details = *now.mutable_details();
   auto kept = take_transfer(details, fact.transfer());
   book(details, "transfer", fact.transfer(), fact.fee());
-  if (kept.step() == RELEASE)
+  if (fact.has_undo())
+    restore_squad(now, kept, fact.undo());
+  else if (kept.step() == RELEASE)
     remember_former(details, kept.player(), fact.transfer());
   for (auto& player : *details.mutable_squad())
     if (player.transfer() == fact.transfer())
@@ -181,7 +185,7 @@ void apply_step(TeamState& now, const event::Transferred& fact) {
       apply_sign(now, fact);
       break;
     case PAY:
-      apply_pay(details, fact);
+      apply_pay(now, fact);
       break;
     case CANCEL:
       apply_cancel(now, fact);
@@ -294,7 +298,11 @@ decided<event> team::decide(const state& now, const InfoFixtureChanged& message,
   if (details.season() != message.season() || std::ranges::any_of(details.fixtures(), is_known))
     return result;
   event fact;
-  *fact.mutable_fixture_changed() = fixture;
+  // Without a number, the season has been removed.
+  if (fixture.number() == 0)
+    fact.mutable_season_opened();
+  else
+    *fact.mutable_fixture_changed() = fixture;
   return std::move(result.record(std::move(fact)));
 }
 
@@ -349,12 +357,18 @@ decided<event> team::decide(const state& now, const TeamFine& message, const hea
   if (!can_book(details, paid))
     return refuse(CONFLICT, balance_limit_reached(message.team(), amount));
   auto issued = message;
-  issued.clear_revision();
-  if (head.from_outside())
+  if (head.from_outside()) {
+    if (auto refused = check_fine_undo(now, message))
+      return tl::unexpected{*refused};
     issued.clear_cause();
+    issued.set_id(head.allows(5) ? id_for_fine(now, message) : 0);
+  }
   decision<event> result;
   if (!issued.cause().proposed())
-    *result.events.emplace_back().mutable_fined() = issued;
+    (*result.events.emplace_back().mutable_fined() = issued).clear_revision();
+  // The revision tells the treasury that this is an undo from History.
+  if (!head.allows(5))
+    issued.clear_revision();
   report_to_treasury(now, &issued, head, result);
   return forward_balance(now, std::move(result));
 }
@@ -369,6 +383,11 @@ decided<TeamEvent> team::decide(const state& present, const LedgerPost& message,
     entry.set_kind(message.kind());
     entry.set_reference(message.document());
     *entry.mutable_amount() = message.amount();
+  }
+  if (find_manual_fine(present, message.fine_id())) {
+    auto& fine = *result.events.emplace_back().mutable_fine_reversed();
+    fine.set_id(message.fine_id());
+    fine.set_reversed(message.fine_reversed());
   }
   return forward_balance(present, std::move(result));
 }
@@ -418,8 +437,12 @@ void team::apply(state& now, const event& fact) {
       auto paid = fact.fined().amount();
       paid.set_minor_units(-paid.minor_units());
       book(details, "fine", fact.fined().reason(), paid);
+      store_manual_fine(now, fact.fined());
       break;
     }
+    case event::kFineReversed:
+      store_fine_reversal(now, fact.fine_reversed());
+      break;
     case event::kPosted:
       book(details, fact.posted().kind(), fact.posted().reference(), fact.posted().amount());
       break;

@@ -1,12 +1,15 @@
 #include "actors/league/treasury/bookkeeper.hpp"
 
 #include "actors/league/calendar.hpp"
+#include "actors/league/compatibility/old_accounts.hpp"
 #include "actors/league/league_values.hpp"
 #include "actors/league/local_date.hpp"
 #include "actors/league/team_manager/team_limits.hpp"
 #include "actors/league/treasury/club_accounts.hpp"
 #include "actors/league/treasury/treasury_limits.hpp"
+#include "actors/league/treasury/write_offs.hpp"
 #include "messages/league/pyramid.hpp"
+#include "messages/runtime/event_checks.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -53,14 +56,24 @@ MoneyCarry carry_of(const TreasuryTeam& team) {
   return carry;
 }
 
-void apply_entry(TreasuryState& state, const MoneyEntry& entry) {
+MoneyEntry& entry_in_event(TreasuryState& state, uint32_t number) {
   auto& entries = *state.mutable_records()->mutable_entries();
-  *entries.Add() = entry;
+  // The number 0 wraps round, and is refused too.
+  return entries[size_in_event(size_t{number - 1} + 1, static_cast<size_t>(entries.size())) - 1];
+}
+
+void apply_entry(TreasuryState& state, const MoneyEntry& entry) {
+  if (entry.reverses() != 0) {
+    auto& reversed = entry_in_event(state, entry.reverses());
+    if (!entry.partial())
+      reversed.set_reversed_by(entry.entry());
+  }
+  if (entry.reinstates() != 0)
+    entry_in_event(state, entry.reinstates()).clear_reversed_by();
+  *state.mutable_records()->add_entries() = entry;
   state.set_entry_bytes(state.entry_bytes() + entry.ByteSizeLong());
   state.set_turnover(std::min<uint64_t>(state.turnover(), max_balance)
                      + static_cast<uint64_t>(std::abs(entry_amount(entry))));
-  if (entry.reverses() != 0)
-    entries[static_cast<int>(entry.reverses()) - 1].set_reversed_by(entry.entry());
   if (is_invoice(entry))
     state.set_invoices(state.invoices() + 1);
   else if (is_receipt(entry))
@@ -79,6 +92,33 @@ template <class Item, class Value, class Key>
 void remove_first(google::protobuf::RepeatedPtrField<Item>& all, const Value& value, Key key) {
   if (const auto at = std::ranges::find(all, value, key); at != all.end())
     all.erase(at);
+}
+
+void apply_fine_withdrawal(TreasuryState& state, const WithdrawnFine& fine) {
+  if (fine.has_proposal())
+    remove_first(*state.mutable_records()->mutable_proposed(), fine.proposal().fine(),
+                 &ProposedFine::fine);
+  else if (auto& entry = entry_in_event(state, fine.entry()); entry_amount(entry) > 0)
+    entry.set_withdrawn(true);
+  *state.add_withdrawn() = fine;
+  state.set_entry_bytes(state.entry_bytes() + fine.ByteSizeLong());
+}
+
+void apply_fine_reinstatement(TreasuryState& state, uint32_t index) {
+  auto& all = *state.mutable_withdrawn();
+  const auto at
+    = all.begin() + size_in_event(size_t{index} + 1, static_cast<size_t>(all.size())) - 1;
+  if (at->has_proposal()) {
+    auto& proposed = *state.mutable_records()->mutable_proposed();
+    *proposed.Add() = at->proposal();
+    std::sort(proposed.pointer_begin(), proposed.pointer_end(),
+              [](const auto* a, const auto* b) { return a->fine() < b->fine(); });
+  } else {
+    entry_in_event(state, at->entry()).clear_withdrawn();
+  }
+  state.set_entry_bytes(state.entry_bytes()
+                        - std::min<uint64_t>(state.entry_bytes(), at->ByteSizeLong()));
+  all.erase(at);
 }
 
 } // namespace
@@ -103,7 +143,13 @@ void apply_treasury_event(TreasuryState& state, const TreasuryEvent& event) {
       remove_first(*records.mutable_proposed(), event.proposal_ended(), &ProposedFine::fine);
       break;
     case TreasuryEvent::kFineWithdrawn:
-      records.mutable_entries(static_cast<int>(event.fine_withdrawn()) - 1)->set_withdrawn(true);
+      entry_in_event(state, event.fine_withdrawn()).set_withdrawn(true);
+      break;
+    case TreasuryEvent::kWithdrawn:
+      apply_fine_withdrawal(state, event.withdrawn());
+      break;
+    case TreasuryEvent::kReinstated:
+      apply_fine_reinstatement(state, event.reinstated());
       break;
     case TreasuryEvent::kWaits:
       *state.add_waiting() = event.waits();
@@ -132,6 +178,22 @@ MoneyEntry entry_for(MoneyEntry::Kind kind, const std::string& team, const Money
   entry.set_kind(kind);
   entry.set_currency(amount.currency());
   add_part(entry, team, amount.minor_units());
+  return entry;
+}
+
+MoneyEntry entry_of_fine(const TeamFine& fine) {
+  auto entry = entry_for(MoneyEntry::FINE, fine.team(), fine.amount());
+  entry.set_fine_id(fine.id());
+  if (fine.has_cause())
+    (*entry.mutable_cause() = fine.cause()).clear_reissued();
+  else
+    entry.set_title(fine.reason());
+  return entry;
+}
+
+MoneyEntry entry_of_proposal(const ProposedFine& proposal) {
+  auto entry = entry_of_fine(proposal.terms());
+  entry.set_waived(proposal.waived());
   return entry;
 }
 
@@ -204,8 +266,13 @@ void bookkeeper::enrol_all(const LeagueTeamList& directory) {
   }
 }
 
-void bookkeeper::enter(MoneyEntry entry) {
-  entry.set_entry(state_.invoices() + state_.receipts() + state_.adjustments() + 1);
+const MoneyEntry& bookkeeper::entry(uint32_t number) const {
+  return records().entries(static_cast<int>(number) - 1);
+}
+
+uint32_t bookkeeper::enter(MoneyEntry entry) {
+  const auto number = state_.invoices() + state_.receipts() + state_.adjustments() + 1;
+  entry.set_entry(number);
   entry.set_document(next_document(state_, entry));
   if (entry.date().empty())
     entry.set_date(today());
@@ -225,54 +292,68 @@ void bookkeeper::enter(MoneyEntry entry) {
   TreasuryEvent event;
   *event.mutable_entered() = std::move(entry);
   record(std::move(event));
+  return number;
 }
 
-void bookkeeper::reverse(const MoneyEntry& entry, const std::string& reason) {
-  enter_opposite(entry, reason);
-  for (const auto& part : entry.parts())
-    release_write_offs(entry.entry(), entry.currency(), part);
-}
-
-void bookkeeper::release_write_offs(uint32_t after_entry, const std::string& currency,
-                                    const MoneyEntry::Part& charged) {
-  auto credit = std::min(charged.amount(), -balance(charged.team(), currency));
-  for (int i = records().entries_size() - 1; credit > 0 && std::cmp_greater_equal(i, after_entry);
-       --i) {
-    const auto& old = records().entries(i);
-    const auto share = std::ranges::find(old.parts(), charged.team(), &MoneyEntry::Part::team);
-    if (old.kind() != MoneyEntry::WRITE_OFF || old.reverses() != 0 || old.reversed_by() != 0
-        || old.currency() != currency || share == old.parts().end())
-      continue;
-    const auto released = std::min(credit, -share->amount());
-    credit -= released;
-    auto reduced = old;
-    reduced.clear_date();
-    add_part(reduced, charged.team(), released);
-    remove_first(*reduced.mutable_parts(), 0, &MoneyEntry::Part::amount);
-    enter_opposite(old, {});
-    if (!reduced.parts().empty())
-      enter(std::move(reduced));
-  }
-}
-
-void bookkeeper::enter_opposite(const MoneyEntry& entry, const std::string& reason) {
+MoneyEntry bookkeeper::opposite_of(const MoneyEntry& entry) const {
   MoneyEntry opposite;
   opposite.set_kind(entry.kind());
   opposite.set_currency(entry.currency());
   opposite.set_reverses(entry.entry());
-  opposite.set_title(reason);
+  opposite.set_reinstates(entry.reverses());
   // The entry is in the future if the clock was wrong.
   opposite.set_date(std::max(today(), entry.date()));
-  for (const auto& part : entry.parts())
-    add_part(opposite, part.team(), -part.amount());
-  enter(std::move(opposite));
+  *opposite.mutable_parts() = entry.parts();
+  for (auto& part : *opposite.mutable_parts()) {
+    part.set_amount(-part.amount());
+    for (auto& charge : *part.mutable_charges())
+      charge.set_amount(-charge.amount());
+  }
+  return opposite;
 }
 
-void bookkeeper::propose(const TeamFine& fine) {
+void bookkeeper::reverse(const MoneyEntry& entry, const std::string& reason) {
+  if (entry.kind() == MoneyEntry::WRITE_OFF)
+    cancel_partial_reversals(entry, *this);
+  auto opposite = opposite_of(entry);
+  opposite.set_title(reason);
+  const auto reversal = enter(std::move(opposite));
+  if (head_.allows(5))
+    release_write_offs(entry, reversal, *this);
+  else
+    replace_write_offs(entry, *this);
+}
+
+void bookkeeper::reinstate(const MoneyEntry& charge) {
+  const auto reversal = charge.reversed_by();
+  const auto last = enter(opposite_of(entry(reversal)));
+  for (auto number = reversal + 1; number < last && entry(number).follows() == reversal; ++number)
+    if (entry(number).reversed_by() == 0)
+      enter(opposite_of(entry(number)));
+}
+
+void bookkeeper::propose(ProposedFine proposal) {
+  proposal.set_fine(state_.proposals() + 1);
+  proposal.mutable_terms()->mutable_cause()->clear_reissued();
   TreasuryEvent event;
-  event.mutable_proposed()->set_fine(state_.proposals() + 1);
-  *event.mutable_proposed()->mutable_terms() = fine;
+  *event.mutable_proposed() = std::move(proposal);
   record(std::move(event));
+}
+
+void bookkeeper::report_reversal(const MoneyEntry& fine, bool is_reversed) {
+  if (fine.fine_id() == 0)
+    return;
+  LedgerPost post;
+  post.set_pyramid(head_.key());
+  post.set_team(fine.parts(0).team());
+  post.set_fine_id(fine.fine_id());
+  post.set_fine_reversed(is_reversed);
+  result_.send(std::move(post));
+}
+
+void bookkeeper::set_carry_source(uint32_t entry, const std::string& due) {
+  carry_source_.set_source_entry(entry);
+  carry_source_.set_due(due);
 }
 
 void bookkeeper::note_booked_fine(const std::string& team, const Money& amount) {
@@ -286,23 +367,29 @@ void bookkeeper::forward_carried_balances() {
     if (owed == 0 || team.to_team().empty())
       continue;
     auto carry = carry_of(team);
+    carry.MergeFrom(carry_source_);
     auto& amount = *carry.mutable_amount();
     amount.set_currency(key.second);
     amount.set_minor_units(owed);
-    if (owed < 0)
+    if (owed < 0 || carry.source_entry() != 0)
       result_.send(carry);
-    // Without clubs, each team has its own account.
-    const club_accounts accounts{records(), LeagueTeamList::default_instance()};
-    const auto statement = accounts.statement(*accounts.find(key.first), key.second, {});
-    for (const auto& line : statement.lines())
-      if (line.unpaid() > 0) {
-        amount.set_minor_units(line.unpaid());
-        carry.set_due(line.entry().due());
-        result_.send(carry);
-      }
+    else
+      forward_unpaid_charges(key.first, carry);
     amount.set_minor_units(-owed);
     enter(entry_for(MoneyEntry::CARRIED, key.first, amount));
   }
+}
+
+void bookkeeper::forward_unpaid_charges(const std::string& team, MoneyCarry carry) {
+  // Without clubs, each team has its own account.
+  const club_accounts accounts{records(), LeagueTeamList::default_instance()};
+  const auto statement = accounts.statement(*accounts.find(team), carry.amount().currency(), {});
+  for (const auto& line : statement.lines())
+    if (line.unpaid() > 0) {
+      carry.mutable_amount()->set_minor_units(line.unpaid());
+      carry.set_due(line.entry().due());
+      result_.send(carry);
+    }
 }
 
 void bookkeeper::forward_bank_details(const TreasuryTeam& team) {

@@ -22,6 +22,12 @@ void add_part(MoneyEntry& entry, const std::string& team, int64_t amount);
 /// An entry for one team.
 MoneyEntry entry_for(MoneyEntry::Kind kind, const std::string& team, const Money& amount);
 
+/// The invoice for a fine, or the credit for a refund.
+MoneyEntry entry_of_fine(const TeamFine& fine);
+
+/// The invoice that a proposal becomes if it is approved.
+MoneyEntry entry_of_proposal(const ProposedFine& proposal);
+
 /// Its answers include the changes made so far.
 class bookkeeper {
 public:
@@ -29,6 +35,7 @@ public:
   bookkeeper(TreasuryState state, const header& head);
 
   const Treasury& records() const { return state_.records(); }
+  const auto& withdrawn() const { return state_.withdrawn(); }
   const header& head() const { return head_; }
   const std::string& time_zone() const { return state_.time_zone(); }
   std::string today() const;
@@ -48,12 +55,30 @@ public:
   /// Enrols a league's teams, and asks them for their earlier fines.
   void enrol_all(const LeagueTeamList& directory);
 
-  /// Adds an entry, with today's date and the usual due date unless it has its own.
-  void enter(MoneyEntry entry);
+  /// The entry with this number, which must exist. Adding entries does not invalidate it.
+  const MoneyEntry& entry(uint32_t number) const;
 
-  /// If a charge was written off, that is reduced too, so that the club does not gain credit.
+  /// Adds an entry, with today's date and the usual due date unless it has its own. Returns its
+  /// number.
+  uint32_t enter(MoneyEntry entry);
+
+  /// The entry that would reverse `entry` today.
+  MoneyEntry opposite_of(const MoneyEntry& entry) const;
+
+  /// Reverses an entry that is in force. A charge takes its part of any write-offs with it.
   void reverse(const MoneyEntry& entry, const std::string& reason);
-  void propose(const TeamFine& fine);
+
+  /// Reverses the reversal of a charge, and whatever followed from that reversal.
+  void reinstate(const MoneyEntry& charge);
+
+  /// Gives a proposal its number, and adds it.
+  void propose(ProposedFine proposal);
+
+  /// Tells a manual fine's team whether its invoice is reversed. Does nothing for other entries.
+  void report_reversal(const MoneyEntry& fine, bool is_reversed);
+
+  /// If the team has moved to another league, the balance that follows it names this fine.
+  void set_carry_source(uint32_t entry, const std::string& due);
 
   /// The team has booked this fine already, so only the difference from the entries is posted.
   void note_booked_fine(const std::string& team, const Money& amount);
@@ -71,16 +96,16 @@ private:
   };
 
   void add_to_balances(const MoneyEntry& entry);
-  void enter_opposite(const MoneyEntry& entry, const std::string& reason);
-  void release_write_offs(uint32_t after_entry, const std::string& currency,
-                          const MoneyEntry::Part& charged);
   void forward_carried_balances();
+  void forward_unpaid_charges(const std::string& team, MoneyCarry carry);
   bool is_full() const;
 
   TreasuryState state_;
   const header& head_;
   decision<TreasuryEvent> result_;
   MoneyEntries entered_;
+  /// Only `source_entry` and `due`.
+  MoneyCarry carry_source_;
   /// Indices into the state's teams.
   std::map<std::string, int> teams_;
   /// By team and currency.

@@ -1,6 +1,7 @@
 #include "actors/league/treasury/charges_and_payments.hpp"
 
 #include "actors/league/treasury/money_checks.hpp"
+#include "actors/league/treasury/write_offs.hpp"
 #include "league/files/formats/currency.hpp"
 
 #include <algorithm>
@@ -120,6 +121,7 @@ tl::expected<MoneyEntries, refusal> enter_payments(const PaymentRecord& record,
     if (entry.reversed_by() == 0)
       bank_lines.insert(entry.bank_line());
   }
+  charge_index charges{books};
   uint32_t skipped = 0;
   for (const auto& item : record.payments()) {
     const auto* account = accounts.find(item.team());
@@ -133,6 +135,11 @@ tl::expected<MoneyEntries, refusal> enter_payments(const PaymentRecord& record,
         = check_against_balance(item, *account, paid[{account, item.amount().currency()}], books))
       return refuse(CONFLICT, *wrong);
     auto entry = divided_payment(item, *account, books);
+    if (entry.kind() == MoneyEntry::WRITE_OFF && books.head().allows(5)) {
+      if (item.by_due_date())
+        charges.divide_by_due_date(entry, *account);
+      charges.name_charges(entry);
+    }
     add_paid(entry, accounts, paid);
     books.enter(std::move(entry));
   }

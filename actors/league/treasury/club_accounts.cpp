@@ -11,30 +11,33 @@ namespace touchline::actors {
 
 namespace {
 
-const std::string& due_date_of(const ClubStatement::Line* line) {
-  return line->entry().due().empty() ? line->entry().date() : line->entry().due();
+const std::string& due_date_of(const MoneyEntry& charge) {
+  return charge.due().empty() ? charge.date() : charge.due();
 }
 
-/// Adds the running balance, and finds the unpaid charges, which are those that are due last.
+/// Adds the running balance, and finds the unpaid charges, which are those that are due last and
+/// have not been written off.
 void settle_statement(ClubStatement& statement) {
   auto& club = *statement.mutable_club();
   std::vector<ClubStatement::Line*> charges;
+  std::map<uint32_t, int64_t> written_off;
   for (auto& line : *statement.mutable_lines()) {
     club.set_balance(club.balance() + line.amount());
     line.set_balance(club.balance());
-    const auto& entry = line.entry();
-    // A refund reopens the charges that the money had paid.
-    if (line.amount() > 0 && entry.reverses() == 0 && entry.reversed_by() == 0)
+    if (line.amount() > 0 && is_in_force(line.entry()))
       charges.push_back(&line);
+    for (const auto& part : line.entry().parts())
+      for (const auto& charge : part.charges())
+        written_off[charge.entry()] -= charge.amount();
   }
-  std::ranges::stable_sort(charges, {}, [](const ClubStatement::Line* x) {
-    return std::pair<bool, std::string_view>{x->entry().kind() != MoneyEntry::REFUND,
-                                             due_date_of(x)};
-  });
+  std::ranges::sort(charges, {},
+                    [](const ClubStatement::Line* x) { return settlement_order(x->entry()); });
   auto rest = club.balance();
   for (auto at = charges.rbegin(); at != charges.rend() && rest > 0; ++at) {
-    const auto& due = due_date_of(*at);
-    const auto unpaid = std::min(rest, (*at)->amount());
+    const auto& due = due_date_of((*at)->entry());
+    const auto unpaid = std::min(rest, (*at)->amount() - written_off[(*at)->entry().entry()]);
+    if (unpaid <= 0)
+      continue;
     (*at)->set_unpaid(unpaid);
     rest -= unpaid;
     if (club.due().empty() || due < club.due())
@@ -69,6 +72,16 @@ int64_t entry_amount(const MoneyEntry& entry) {
   for (const auto& part : entry.parts())
     sum += part.amount();
   return sum;
+}
+
+bool is_in_force(const MoneyEntry& entry) {
+  return entry.reverses() == 0 && entry.reversed_by() == 0;
+}
+
+std::tuple<bool, std::string_view, std::string_view, uint32_t> settlement_order(
+  const MoneyEntry& charge) {
+  // A refund comes first, so that it reopens the charges that the money had paid.
+  return {charge.kind() != MoneyEntry::REFUND, due_date_of(charge), charge.date(), charge.entry()};
 }
 
 MoneySettings money_settings_of(const Treasury& records) {

@@ -7,6 +7,8 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <string_view>
+#include <tuple>
 #include <vector>
 
 namespace touchline::actors {
@@ -16,6 +18,13 @@ std::string ledger_kind_of(MoneyEntry::Kind kind);
 
 /// The sum of an entry's parts.
 int64_t entry_amount(const MoneyEntry& entry);
+
+/// Whether an entry is in force: it is not a reversal, and has not been reversed.
+bool is_in_force(const MoneyEntry& entry);
+
+/// Payments and write-offs settle charges in this order.
+std::tuple<bool, std::string_view, std::string_view, uint32_t> settlement_order(
+  const MoneyEntry& charge);
 
 /// The settings with their defaults, and without payment details that an erasure has removed.
 MoneySettings money_settings_of(const Treasury& records);

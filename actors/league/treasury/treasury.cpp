@@ -2,6 +2,7 @@
 
 #include "actors/league/treasury/bookkeeper.hpp"
 #include "actors/league/treasury/charges_and_payments.hpp"
+#include "actors/league/treasury/club_accounts.hpp"
 #include "actors/league/treasury/money_checks.hpp"
 #include "actors/league/treasury/payment_reminders.hpp"
 #include "actors/league/treasury/treasury_limits.hpp"
@@ -71,6 +72,21 @@ decided<TreasuryEvent> run_command(const TreasuryCommand& command, const LeagueT
   if (result)
     result->answer_later(command.command(), *reply);
   return result;
+}
+
+/// A fine that is reinstated in the team's former league cancels the credit from its withdrawal, so
+/// that the team's charges here are settled as before.
+void enter_carried_balance(const MoneyCarry& carry, bookkeeper& books) {
+  const auto amount = carry.amount().minor_units();
+  if (carry.source_entry() != 0 && amount > 0)
+    for (const auto& x : books.records().entries())
+      if (x.source_entry() == carry.source_entry() && is_in_force(x) && entry_amount(x) == -amount
+          && x.currency() == carry.amount().currency() && x.parts(0).team() == carry.team())
+        return books.reverse(x, {});
+  auto entry = entry_for(MoneyEntry::CARRIED, carry.team(), carry.amount());
+  entry.set_due(carry.due());
+  entry.set_source_entry(carry.source_entry());
+  books.enter(std::move(entry));
 }
 
 } // namespace
@@ -174,6 +190,7 @@ decided<TreasuryEvent> treasury::decide(const state& present, const MoneyReverse
     return refuse(INVALID_ARGUMENT, *wrong);
   bookkeeper books{present, head};
   books.reverse(*entry, message.reason());
+  books.report_reversal(*entry, true);
   auto result = books.finish();
   if (result)
     result->answer_with(books.entered());
@@ -206,11 +223,8 @@ decided<TreasuryEvent> treasury::decide(const state& present, const MoneyCarry& 
   team.mutable_former_references()->MergeFrom(message.references());
   team.mutable_former_bank_lines()->MergeFrom(message.bank_lines());
   books.save(std::move(team));
-  if (message.has_amount()) {
-    auto entry = entry_for(MoneyEntry::CARRIED, message.team(), message.amount());
-    entry.set_due(message.due());
-    books.enter(std::move(entry));
-  }
+  if (message.has_amount())
+    enter_carried_balance(message, books);
   return books.finish();
 }
 
@@ -220,6 +234,10 @@ decided<TreasuryEvent> treasury::decide(const state& present, const MoneyMerge& 
   if (!message.team().empty())
     books.enrol(message.team(), message.team());
   auto duplicate = books.enrol(message.duplicate(), message.duplicate());
+  if (const auto& earlier = duplicate.merged_into();
+      head.allows(5) && !earlier.empty() && earlier != message.team()
+      && !std::ranges::contains(duplicate.former_mergers(), earlier))
+    duplicate.add_former_mergers(earlier);
   duplicate.set_merged_into(message.team());
   books.save(std::move(duplicate));
   return books.finish();

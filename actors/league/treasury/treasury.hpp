@@ -37,7 +37,7 @@ struct treasury {
   static decided<event> decide(const state&, const MoneyConfigure&, const header&);
   static decided<event> decide(const state&, const TreasuryGet&, const header&);
 
-  /// Enters or proposes a fine. A refund reverses its fine, unless the treasurer already has.
+  /// Issues, proposes, withdraws or reinstates a fine.
   static decided<event> decide(const state&, const LedgerReport&, const header&);
   static decided<event> decide(const state&, const FineDecide&, const header&);
 

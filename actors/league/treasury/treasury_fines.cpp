@@ -1,6 +1,7 @@
 // The fines that teams report to the treasury, and the treasurer's decisions on proposed ones.
+#include "actors/league/compatibility/old_accounts.hpp"
 #include "actors/league/treasury/bookkeeper.hpp"
-#include "actors/league/treasury/club_accounts.hpp"
+#include "actors/league/treasury/fine_withdrawals.hpp"
 #include "actors/league/treasury/treasury.hpp"
 
 #include <algorithm>
@@ -9,70 +10,43 @@ namespace touchline::actors {
 
 namespace {
 
-MoneyEntry entry_of_fine(const TeamFine& fine) {
-  auto entry = entry_for(MoneyEntry::FINE, fine.team(), fine.amount());
-  if (fine.has_cause())
-    *entry.mutable_cause() = fine.cause();
+/// Only an undo or a correction sends a fine that has neither a new key nor a new ID.
+bool may_be_reissued(const TeamFine& fine, const header& head) {
+  return head.allows(5) && fine.amount().minor_units() > 0
+         && (fine.has_cause() ? fine.cause().reissued() : fine.id() == 0);
+}
+
+/// Charges or proposes what is left of a fine after `waived`.
+void issue_fine(TeamFine fine, int64_t waived, bookkeeper& books) {
+  ProposedFine proposal;
+  proposal.set_waived(std::min(waived, fine.amount().minor_units()));
+  fine.mutable_amount()->set_minor_units(fine.amount().minor_units() - proposal.waived());
+  // If nothing is left, a dismissed proposal stands for the fine, so that its refund finds it.
+  proposal.set_dismissed(fine.amount().minor_units() == 0);
+  const bool is_charged = !fine.cause().proposed() && !proposal.dismissed();
+  *proposal.mutable_terms() = std::move(fine);
+  if (is_charged)
+    books.enter(entry_of_proposal(proposal));
   else
-    entry.set_title(fine.reason());
-  return entry;
-}
-
-bool is_same_or_merged(const std::string& fined, const std::string& team, const Treasury& records) {
-  return fined == team || std::ranges::any_of(records.teams(), [&](const TreasuryTeam& x) {
-           return x.team() == fined && x.merged_into() == team;
-         });
-}
-
-/// A match's date and opponents can change between a fine and its refund.
-bool is_refund_of(const MoneyEntry& refund, const MoneyEntry& fine, const Treasury& records) {
-  const auto& a = refund.cause();
-  const auto& b = fine.cause();
-  return fine.kind() == MoneyEntry::FINE && fine.reverses() == 0 && !fine.withdrawn()
-         && refund.title() == fine.title() && refund.currency() == fine.currency()
-         && entry_amount(refund) == -entry_amount(fine) && a.offence() == b.offence()
-         && a.league() == b.league() && a.season() == b.season() && a.number() == b.number()
-         && is_same_or_merged(fine.parts(0).team(), refund.parts(0).team(), records);
-}
-
-void end_proposal(uint32_t number, bookkeeper& books) {
-  TreasuryEvent event;
-  event.set_proposal_ended(number);
-  books.record(std::move(event));
-}
-
-void refund_fine(MoneyEntry refund, bookkeeper& books) {
-  for (const auto& proposal : books.records().proposed())
-    if (is_refund_of(refund, entry_of_fine(proposal.terms()), books.records()))
-      return end_proposal(proposal.fine(), books);
-  const MoneyEntry* fine = nullptr;
-  for (const auto& entry : books.records().entries())
-    if (is_refund_of(refund, entry, books.records()) && (!fine || entry.reversed_by() == 0))
-      fine = &entry;
-  // It refunds part of a fine, or one from an earlier release.
-  if (!fine)
-    return books.enter(std::move(refund));
-  TreasuryEvent event;
-  event.set_fine_withdrawn(fine->entry());
-  if (fine->reversed_by() == 0)
-    books.reverse(*fine, {});
-  books.record(std::move(event));
+    books.propose(std::move(proposal));
 }
 
 void take_reported_fine(const TeamFine& fine, bookkeeper& books) {
   if (!fine.cause().proposed())
     books.note_booked_fine(fine.team(), fine.amount());
   if (fine.amount().minor_units() < 0)
-    refund_fine(entry_of_fine(fine), books);
-  else if (fine.cause().proposed())
-    books.propose(fine);
-  else
-    books.enter(entry_of_fine(fine));
+    return books.head().allows(5) ? withdraw_fine(fine, books) : refund_by_amount(fine, books);
+  if (!may_be_reissued(fine, books.head()))
+    return issue_fine(fine, 0, books);
+  if (!reinstate_fine(fine, books) && fine.undoes() == 0)
+    issue_fine(fine, waived_under_key(fine, books), books);
 }
 
 /// A new fine does not depend on earlier entries, so its cost must not grow with them.
-TreasuryState state_for_report(const TreasuryState& whole, const LedgerReport& report) {
-  if (report.fine().amount().minor_units() < 0 || !report.to_team().empty())
+TreasuryState state_for_report(const TreasuryState& whole, const LedgerReport& report,
+                               const header& head) {
+  if (report.fine().amount().minor_units() < 0 || may_be_reissued(report.fine(), head)
+      || !report.to_team().empty())
     return whole;
   TreasuryState part;
   *part.mutable_records()->mutable_settings() = whole.records().settings();
@@ -92,7 +66,7 @@ TreasuryState state_for_report(const TreasuryState& whole, const LedgerReport& r
 
 decided<TreasuryEvent> treasury::decide(const state& present, const LedgerReport& message,
                                         const header& head) {
-  bookkeeper books{state_for_report(present, message), head};
+  bookkeeper books{state_for_report(present, message, head), head};
   auto team = books.enrol(message.team(), message.name());
   const bool has_just_moved = team.to_team().empty() && !message.to_team().empty();
   team.set_reported(true);
@@ -122,8 +96,10 @@ decided<TreasuryEvent> treasury::decide(const state& present, const FineDecide& 
                                        "Fine {number} is not awaiting a decision. Reload the list.",
                                        {{"number", number}}));
       if (numbers == &message.issue()) {
-        books.enter(entry_of_fine(proposal->terms()));
-        end_proposal(number, books);
+        books.enter(entry_of_proposal(*proposal));
+        event approval;
+        approval.set_proposal_ended(number);
+        books.record(std::move(approval));
         continue;
       }
       event dismissal;

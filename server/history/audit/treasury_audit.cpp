@@ -18,10 +18,33 @@ bool is_valid_reversal(const MoneyEntry& entry, const Treasury& records) {
   if (std::cmp_greater(entry.reverses(), records.entries_size()))
     return false;
   const auto& original = records.entries(static_cast<int>(entry.reverses()) - 1);
-  return original.reversed_by() == entry.entry()
+  if (entry.partial())
+    return original.kind() == MoneyEntry::WRITE_OFF
+           && std::ranges::all_of(entry.parts(), [&original](const auto& x) {
+                const auto whole
+                  = std::ranges::find(original.parts(), x.team(), &MoneyEntry::Part::team);
+                return whole != original.parts().end() && x.amount() <= -whole->amount();
+              });
+  // The original no longer names a reversal that was itself reversed.
+  return (original.reversed_by() == entry.entry()) == (entry.reversed_by() == 0)
          && std::ranges::equal(entry.parts(), original.parts(), [](const auto& a, const auto& b) {
               return a.team() == b.team() && a.amount() == -b.amount();
             });
+}
+
+/// No more than a charge can be written off, and nothing once it is reversed.
+void audit_write_offs(const Treasury& records, std::vector<std::string>& problems) {
+  std::map<uint32_t, int64_t> written_off;
+  for (const auto& entry : records.entries())
+    for (const auto& part : entry.parts())
+      for (const auto& charge : part.charges())
+        written_off[charge.entry()] -= charge.amount();
+  for (const auto& entry : records.entries())
+    if (const auto at = written_off.find(entry.entry()); at != written_off.end()) {
+      const auto most = actors::is_in_force(entry) ? actors::entry_amount(entry) : 0;
+      if (at->second < 0 || at->second > most)
+        problems.push_back("The write-offs of " + entry.document() + " do not match its amount.");
+    }
 }
 
 } // namespace
@@ -44,6 +67,7 @@ void audit_treasury(const Treasury& records, const std::map<std::string, TeamDet
       for (const auto& part : entry.parts())
         sums[{part.team(), kind, entry.currency()}] += part.amount();
   }
+  audit_write_offs(records, problems);
   std::set<std::string> reported;
   for (const auto& team : records.teams())
     if (team.reported())

@@ -176,7 +176,7 @@ test('a fine for cards keeps its amount, and goes with its match or season', asy
   await x.send('DELETE', `${x.at(1)}/fixtures/13`);
   await x.owes({});
   await x.post('undo', { number: 13 });
-  await x.owes({ Ashford: 20, Bay: 20 });
+  await x.owes({ Ashford: 12, Bay: 20 });
   await x.send('DELETE', x.at(1), { with_results: true });
   await x.owes({});
 });

@@ -1,0 +1,97 @@
+#include "actors/league/compatibility/old_accounts.hpp"
+
+#include "actors/league/treasury/club_accounts.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace touchline::actors {
+
+namespace {
+
+bool is_same_or_merged(const std::string& fined, const std::string& team, const Treasury& records) {
+  return fined == team || std::ranges::any_of(records.teams(), [&](const TreasuryTeam& x) {
+           return x.team() == fined && x.merged_into() == team;
+         });
+}
+
+/// A match's date and opponents can change between a fine and its refund.
+bool is_refund_of(const MoneyEntry& refund, const MoneyEntry& fine, const Treasury& records) {
+  const auto& a = refund.cause();
+  const auto& b = fine.cause();
+  return fine.kind() == MoneyEntry::FINE && fine.reverses() == 0 && !fine.withdrawn()
+         && refund.title() == fine.title() && refund.currency() == fine.currency()
+         && entry_amount(refund) == -entry_amount(fine) && a.offence() == b.offence()
+         && a.league() == b.league() && a.season() == b.season() && a.number() == b.number()
+         && is_same_or_merged(fine.parts(0).team(), refund.parts(0).team(), records);
+}
+
+void replace_team_write_offs(const MoneyEntry& charge, const MoneyEntry::Part& charged,
+                             bookkeeper& books) {
+  auto credit = std::min(charged.amount(), -books.balance(charged.team(), charge.currency()));
+  for (auto number = static_cast<uint32_t>(books.records().entries_size());
+       credit > 0 && number > charge.entry(); --number) {
+    const auto& old = books.entry(number);
+    const auto share = std::ranges::find(old.parts(), charged.team(), &MoneyEntry::Part::team);
+    if (old.kind() != MoneyEntry::WRITE_OFF || !is_in_force(old)
+        || old.currency() != charge.currency() || share == old.parts().end())
+      continue;
+    const auto released = std::min(credit, -share->amount());
+    credit -= released;
+    auto reduced = old;
+    reduced.clear_date();
+    add_part(reduced, charged.team(), released);
+    auto& parts = *reduced.mutable_parts();
+    if (const auto at = std::ranges::find(parts, 0, &MoneyEntry::Part::amount); at != parts.end())
+      parts.erase(at);
+    books.enter(books.opposite_of(old));
+    if (!parts.empty())
+      books.enter(std::move(reduced));
+  }
+}
+
+} // namespace
+
+const MoneyEntry* fine_with_amount_of(const TeamFine& refund, const Treasury& records) {
+  const auto credit = entry_of_fine(refund);
+  // History names a fine that has an ID, so its undo, which has a revision, means one without.
+  const auto rank = [&refund](const MoneyEntry& x) {
+    const bool is_open = x.reversed_by() == 0;
+    const bool is_old = x.fine_id() == 0;
+    return refund.has_revision() ? std::pair{is_old, is_open} : std::pair{is_open, is_old};
+  };
+  const MoneyEntry* fine = nullptr;
+  for (const auto& entry : records.entries())
+    if (is_refund_of(credit, entry, records)
+        && (!fine || rank(entry) > rank(*fine)
+            || (rank(entry) == rank(*fine) && entry.reversed_by() == 0)))
+      fine = &entry;
+  return fine;
+}
+
+void refund_by_amount(const TeamFine& refund, bookkeeper& books) {
+  auto credit = entry_of_fine(refund);
+  TreasuryEvent event;
+  for (const auto& proposal : books.records().proposed())
+    if (is_refund_of(credit, entry_of_proposal(proposal), books.records())) {
+      event.set_proposal_ended(proposal.fine());
+      return books.record(std::move(event));
+    }
+  const auto* fine = fine_with_amount_of(refund, books.records());
+  // It refunds part of a fine, or one from before the accounts.
+  if (!fine) {
+    books.enter(std::move(credit));
+    return;
+  }
+  event.set_fine_withdrawn(fine->entry());
+  if (fine->reversed_by() == 0)
+    books.reverse(*fine, {});
+  books.record(std::move(event));
+}
+
+void replace_write_offs(const MoneyEntry& charge, bookkeeper& books) {
+  for (const auto& part : charge.parts())
+    replace_team_write_offs(charge, part, books);
+}
+
+} // namespace touchline::actors

@@ -1,0 +1,50 @@
+// Links write-offs to the charges that they write off.
+#pragma once
+
+#include "actors/league/treasury/bookkeeper.hpp"
+#include "messages/league/money/money_reports.pb.h"
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace touchline::actors {
+
+/// Each team's charges. It reads each entry once, however many write-offs a command has.
+class charge_index {
+public:
+  /// `books` must outlive it.
+  explicit charge_index(const bookkeeper& books) : books_{books} {}
+
+  /// Divides each team's share of a new write-off among its unpaid charges, by due date.
+  void name_charges(MoneyEntry& write_off);
+
+  /// Divides a new write-off again, among the teams of a club whose charges are due first.
+  void divide_by_due_date(MoneyEntry& write_off, const ClubBalance& account);
+
+private:
+  struct team_charge {
+    std::string team;
+    uint32_t entry = 0;
+    int64_t amount = 0;
+  };
+
+  void read_new_entries();
+  void sort_by_due_date(std::vector<team_charge>& charges) const;
+  std::vector<team_charge> unpaid_charges(const std::string& team, const std::string& currency);
+
+  const bookkeeper& books_;
+  int read_ = 0;
+  /// By team and currency, then by entry number: the amount that has not been written off.
+  std::map<std::pair<std::string, std::string>, std::map<uint32_t, int64_t>> amounts_;
+};
+
+/// Reverses the parts of write-offs that belong to a charge, which `reversal` has just reversed.
+void release_write_offs(const MoneyEntry& charge, uint32_t reversal, bookkeeper& books);
+
+/// Restores a write-off's whole amount, so that its reversal can be the exact opposite.
+void cancel_partial_reversals(const MoneyEntry& write_off, bookkeeper& books);
+
+} // namespace touchline::actors
