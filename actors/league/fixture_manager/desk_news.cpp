@@ -12,6 +12,7 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/money/ledger_links.hpp"
 #include "messages/league/pyramid.hpp"
+#include "actors/league/fixture_manager/rulings.hpp"
 
 #include <algorithm>
 #include <set>
@@ -74,7 +75,7 @@ bool may_have_other_rounds(const state& before, const state& after) {
 bool says_anything(const DeskNews& x) {
   return x.code() != OK || !x.fixtures().empty() || !x.requests().empty()
          || !x.next_season().empty() || x.has_shootouts() || x.has_fair_play()
-         || !x.tie_rules().empty() || x.has_rounds();
+         || !x.tie_rules().empty() || x.has_rounds() || x.has_handover() || x.has_departed();
 }
 
 /// All news has the time zone, so that a desk from an earlier release learns it too.
@@ -82,6 +83,34 @@ void add_calendar(const state& before, const state& after, DeskNews& news) {
   news.set_time_zone(std::string{season_time_zone(after)});
   if (!season_exists(before) || may_have_other_rounds(before, after))
     *news.mutable_rounds() = round_names(after);
+}
+
+DepartedTeams departed_teams_of(const SeasonRules& rules) {
+  DepartedTeams departed;
+  // A team that leaves a cup goes on playing in its division.
+  if (rules.cup())
+    return departed;
+  for (const auto& x : rules.withdrawn()) {
+    auto& left = *departed.add_left();
+    left.set_team(x.team());
+    left.set_date(x.date());
+  }
+  for (const auto& team : rules.expelled())
+    departed.add_left()->set_team(team);
+  *departed.mutable_mergers() = rules.mergers();
+  return departed;
+}
+
+/// What the desk needs to know so that suspensions follow their players.
+void add_team_changes(const state& before, const state& after, DeskNews& news) {
+  if (auto departed = departed_teams_of(after.rules());
+      !season_exists(before) || !is_same(departed, departed_teams_of(before.rules())))
+    *news.mutable_departed() = std::move(departed);
+  if (season_exists(before) && before.next_season() == after.next_season())
+    return;
+  news.mutable_handover()->set_next_season(after.next_season());
+  if (news.has_succession())
+    *news.mutable_handover()->mutable_succession() = news.succession();
 }
 
 DeskNews news_between(const state& before, const state& after, const header& head) {
@@ -112,6 +141,8 @@ DeskNews news_between(const state& before, const state& after, const header& hea
     *result.mutable_succession() = after.division().succession();
   if (head.allows(4))
     add_calendar(before, after, result);
+  if (head.allows(5))
+    add_team_changes(before, after, result);
   return result;
 }
 
@@ -126,6 +157,12 @@ DeskNews news_of_result(const state& before, const event& fact, const header& he
   if (head.allows(4))
     result.set_time_zone(std::string{season_time_zone(before)});
   return result;
+}
+
+DeskNews with_ruling(DeskNews news, const decision<event>& made) {
+  if (const auto& ruling = ruling_in(made.events); ruling.id() != 0 && !news.fixtures().empty())
+    (*news.mutable_ruling() = ruling).clear_matches();
+  return news;
 }
 
 void announce_play_offs(const state& before, decision<event>& made) {
@@ -212,6 +249,7 @@ decided<event> fixture_manager::decide(const state& now, const ScorersSettle& me
 
 void fixture_manager::add_consequences(const state& before, const header& head,
                                        decision<event>& made) {
+  number_ruling(before, head, made);
   if (head.allows(2))
     announce_play_offs(before, made);
   if (head.allows(4))
@@ -221,7 +259,7 @@ void fixture_manager::add_consequences(const state& before, const header& head,
   if (!before.followed() || std::ranges::all_of(made.events, &event::has_counted))
     return;
   if (made.events.size() == 1 && made.events.front().has_result()) {
-    made.send(news_of_result(before, made.events.front(), head));
+    made.send(with_ruling(news_of_result(before, made.events.front(), head), made));
     return;
   }
   auto after = before;
@@ -229,7 +267,7 @@ void fixture_manager::add_consequences(const state& before, const header& head,
     apply(after, fact);
   auto news = news_between(before, after, head);
   if (says_anything(news) || (head.allows(4) && news.time_zone() != season_time_zone(before)))
-    made.send(std::move(news));
+    made.send(with_ruling(std::move(news), made));
 }
 
 } // namespace touchline::actors

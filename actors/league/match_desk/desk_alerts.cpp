@@ -2,6 +2,7 @@
 
 #include "actors/league/mail_alerts.hpp"
 #include "actors/league/match_copies.hpp"
+#include "actors/league/match_desk/carried_suspensions.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
 #include "actors/league/match_desk/referee_reports.hpp"
 #include "actors/league/match_desk/suspensions.hpp"
@@ -120,10 +121,15 @@ void alert_about_suspensions(const MatchDeskState& before, const MatchDeskState&
     const auto& x = ban.suspension;
     const auto is_same = [&x](const discipline::ban& other) {
       const auto& y = other.suspension;
-      return y.league().empty() && x.team() == y.team() && player_id(x) == player_id(y)
-             && x.number() == y.number() && x.date() == y.date() && x.matches() == y.matches();
+      if (!y.league().empty() || x.team() != y.team() || player_id(x) != player_id(y))
+        return false;
+      // A carried suspension becomes shorter when a match of the earlier season serves it.
+      return have_common_origin(x, y)
+               ? x.matches() <= y.matches()
+               : x.number() == y.number() && x.date() == y.date() && x.matches() == y.matches();
     };
-    if (!x.league().empty() || x.left() == 0 || std::ranges::any_of(earlier.bans(), is_same)
+    if (!x.league().empty() || x.left() == 0 || x.team_left()
+        || std::ranges::any_of(earlier.bans(), is_same)
         || (topic == MailItem::SUSPENDED_SIGNING && ban.moves.empty()))
       continue;
     auto& item = alerts.to_team(x.team(), topic, x.number());
@@ -157,7 +163,7 @@ void alert_about_declined_requests(const MatchDeskState& before, const MatchDesk
 bool may_need_alert(const MatchDeskEvent& x) {
   return x.has_told() || x.has_reported() || x.has_consented() || x.has_ruled() || x.has_sheet()
          || x.has_appointed() || x.has_suspended() || x.has_registered() || x.has_shared()
-         || x.has_dropped() || x.has_people_linked();
+         || x.has_dropped() || x.has_people_linked() || x.has_carried();
 }
 
 void send_desk_alerts(const MatchDeskState& before, const MatchDeskState& after, const header& head,
@@ -175,7 +181,8 @@ void send_desk_alerts(const MatchDeskState& before, const MatchDeskState& after,
         && registering.insert(x.registered().team()).second)
       alerts.to_administrators(MailItem::REGISTRATIONS_PENDING).set_team(x.registered().team());
   }
-  if (std::ranges::any_of(made.events, [](auto& x) { return x.has_sheet() || x.has_suspended(); }))
+  if (std::ranges::any_of(
+        made.events, [](auto& x) { return x.has_sheet() || x.has_suspended() || x.has_carried(); }))
     alert_about_suspensions(before, after, MailItem::SUSPENSION, alerts);
   // A suspension moves to another division only when that division has shared its matches.
   else if (head.allows(4) && !after.people().moves().empty()

@@ -1,5 +1,7 @@
 #include "actors/league/match_desk/desk_links.hpp"
 
+#include "actors/league/match_desk/carried_suspensions.hpp"
+#include "actors/league/match_desk/departed_teams.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
 #include "actors/league/match_desk/served_matches.hpp"
 #include "actors/league/match_desk/yellow_cards.hpp"
@@ -71,25 +73,50 @@ SharedRecord record_of_teams(const MatchDeskState& desk, const Filter& is_wanted
         *shared.add_cards() = card;
   }
   auto& decided = *record.mutable_decided();
-  for (const auto& x : desk.suspensions())
+  for (auto& x : imposed_and_carried(desk))
     if (is_wanted(x.team()))
-      *decided.add_suspensions() = x;
+      *decided.add_suspensions() = std::move(x);
+  for (auto& x : teams_that_left(desk))
+    if (is_wanted(x.team()))
+      *decided.add_left() = std::move(x);
   return record;
 }
 
+/// Adds the desk's teams that the person plays for under any of their keys.
+void add_teams_of_person(const MatchDeskState& desk, const person_index& people,
+                         const std::string& player, std::set<std::string>& teams) {
+  for (const auto& key : people.ids_of(player))
+    for (const auto& match : desk.matches())
+      for (const auto* team : {&match.fixture().home(), &match.fixture().away()})
+        if (people.plays_for(key, *team))
+          teams.insert(*team);
+}
+
 /// The teams whose matches can decide a suspension of a player who was transferred or merged.
-std::set<std::string_view> teams_of_linked_players(const MatchDeskState& desk,
-                                                   const person_index& people) {
-  std::set<std::string_view> teams;
+std::set<std::string> teams_of_linked_players(const MatchDeskState& desk,
+                                              const person_index& people) {
+  std::set<std::string> left;
+  for (const auto& x : teams_that_left(desk))
+    left.insert(x.team());
+  for (const auto& record : desk.shared())
+    for (const auto& x : record.decided().left())
+      left.insert(x.team());
+  std::set<std::string> teams;
   const auto add_all = [&](const auto& cards_or_suspensions) {
     for (const auto& x : cards_or_suspensions) {
-      if (people.is_linked(x.player()))
-        teams.insert(x.team());
-      for (const auto* move : people.moves_of(x.player()))
+      if (!people.is_linked(x.player()))
+        continue;
+      teams.insert(x.team());
+      auto needs_next_team = left.contains(x.team());
+      for (const auto* move : people.moves_of(x.player())) {
         teams.insert(move->to_team());
+        needs_next_team = needs_next_team || left.contains(move->to_team());
+      }
+      if (needs_next_team)
+        add_teams_of_person(desk, people, x.player(), teams);
     }
   };
-  add_all(desk.suspensions());
+  add_all(imposed_and_carried(desk));
   for (const auto& match : desk.matches())
     add_all(match.sheet().cards());
   for (const auto& record : desk.shared()) {
@@ -113,8 +140,11 @@ struct shared_view {
              || followed_teams.contains(x.fixture().away());
     };
     const auto is_linked = [this](const Registration& x) { return people.is_linked(x.player()); };
+    const auto is_absent_but_followed
+      = [this](const DepartedTeams::Team& x) { return followed_teams.contains(x.team()); };
     if (desk.known()
         && (std::ranges::any_of(desk.matches(), is_followed)
+            || std::ranges::any_of(teams_that_left(desk), is_absent_but_followed)
             || std::ranges::any_of(desk.registrations(), is_linked)))
       receivers.insert(desk.people().leagues().begin(), desk.people().leagues().end());
     if (desk.known())
@@ -126,7 +156,7 @@ struct shared_view {
   const MatchDeskState& desk;
   person_index people;
   std::set<std::string> linked;
-  std::set<std::string_view> followed_teams;
+  std::set<std::string> followed_teams;
   std::set<std::string> receivers;
 };
 
@@ -245,7 +275,7 @@ void follow_people(const MatchDeskState& desk, decision<MatchDeskEvent>& result)
     return;
   const auto rules = rules_of(desk);
   if (!rules.cards() && !rules.line_ups() && !rules.registration() && desk.suspensions().empty()
-      && desk.link().moved_teams().empty())
+      && desk.carried().empty() && desk.link().moved_teams().empty())
     return;
   PeopleFollow follow;
   follow.set_league(desk.league());
@@ -260,7 +290,7 @@ bool may_share(const MatchDeskState& desk) {
 bool may_change_shared_record(const MatchDeskEvent& event) {
   return event.has_told() || event.has_sheet() || event.has_suspended() || event.has_registered()
          || event.has_ruled() || event.has_linked() || event.has_shared()
-         || event.has_people_linked();
+         || event.has_people_linked() || event.has_carried();
 }
 
 void share_changes(const MatchDeskState& before, const MatchDeskState& after,

@@ -1,4 +1,5 @@
 // A match desk's answers to the steps of rollover.undo.
+#include "actors/league/match_desk/carried_suspensions.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
 #include "actors/league/match_desk/match_desk.hpp"
 #include "messages/league/competitions/divisions.hpp"
@@ -23,7 +24,7 @@ void count_desk_contents(const MatchDeskState& desk, SeasonContents::Counts& cou
   counts.set_line_ups(matches([](const DeskMatch& x) {
     return x.has_sheet() || !x.home_players().empty() || !x.away_players().empty();
   }));
-  counts.set_suspensions(static_cast<uint32_t>(desk.suspensions_size()));
+  counts.set_suspensions(static_cast<uint32_t>(imposed_and_carried(desk).size()));
   counts.set_registrations(static_cast<uint32_t>(desk.registrations_size()));
   counts.set_closures(static_cast<uint32_t>(desk.closed_size()));
   counts.set_waiting(static_cast<uint32_t>(desk.waiting_size()));

@@ -4,17 +4,21 @@
 #include "actors/league/calendar.hpp"
 #include "actors/league/local_date.hpp"
 #include "actors/league/match_desk/age_checks.hpp"
+#include "actors/league/match_desk/carried_suspensions.hpp"
 #include "actors/league/match_desk/desk_alerts.hpp"
 #include "actors/league/match_desk/desk_commands.hpp"
 #include "actors/league/match_desk/desk_line_ups.hpp"
 #include "actors/league/match_desk/desk_links.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
 #include "actors/league/match_desk/desk_undo.hpp"
+#include "actors/league/match_desk/displaced_notes.hpp"
 #include "actors/league/match_desk/eligibility.hpp"
+#include "actors/league/match_desk/ended_exemptions.hpp"
 #include "actors/league/match_desk/fair_play.hpp"
 #include "actors/league/match_desk/later_scorers.hpp"
 #include "actors/league/match_desk/line_up_exchange.hpp"
 #include "actors/league/match_desk/live_logs.hpp"
+#include "actors/league/match_desk/match_fines.hpp"
 #include "actors/league/match_desk/next_season.hpp"
 #include "actors/league/match_desk/referee_reports.hpp"
 #include "actors/league/match_desk/registrations.hpp"
@@ -129,6 +133,7 @@ void take_news(const DeskNews& x, bool keeps_live_logs, state& now) {
     now.clear_fair_play();
     now.clear_tie_rules();
     now.clear_rounds();
+    now.clear_departed();
     return;
   }
   now.set_known(true);
@@ -148,20 +153,29 @@ void take_news(const DeskNews& x, bool keeps_live_logs, state& now) {
   for (auto& fixture : x.fixtures()) {
     while (now.matches_size() < size_in_event(fixture.number(), max_match_number))
       now.add_matches();
-    apply_fixture(fixture, keeps_live_logs,
-                  *now.mutable_matches(static_cast<int>(fixture.number()) - 1));
+    apply_ruled_fixture(fixture, x.ruling(), keeps_live_logs,
+                        *now.mutable_matches(static_cast<int>(fixture.number()) - 1));
   }
   if (!x.next_season().empty())
     now.set_next_season(x.next_season());
+  if (x.has_handover()) {
+    *now.mutable_handover() = x.handover();
+    now.set_next_season(x.handover().next_season());
+  }
+  if (x.has_departed())
+    *now.mutable_departed() = x.departed();
   if (x.requests().empty())
     return;
-  *now.mutable_requests() = x.requests();
   auto& words = *now.mutable_consents();
-  auto is_over = [&now](const Consent& word) {
-    const auto* request = find_request(now, word.request());
-    return !request || request->state() != OPEN;
+  // An undo can open a request again that a ruling has granted.
+  auto is_over = [&](const Consent& word) {
+    const auto is = std::ranges::find(x.requests(), word.request(), &FixtureRequest::request);
+    const auto* was = find_request(now, word.request());
+    return is == x.requests().end() || is->state() == DECLINED
+           || (is->state() == GRANTED && !x.has_ruling() && was && was->state() == OPEN);
   };
   words.erase(std::remove_if(words.begin(), words.end(), is_over), words.end());
+  *now.mutable_requests() = x.requests();
 }
 
 /// A ground that is open on all days is not kept.
@@ -199,6 +213,27 @@ DeskRules rules_to_store(const state& now, DeskRules rules) {
     if (const auto* field = fields->field(i);
         differencer.CompareWithFields(rules, followed, {field}, {field}))
       DeskRules::GetReflection()->ClearField(&rules, field);
+  return rules;
+}
+
+/// An undo sets a default explicitly, which must read the same as one that was never set.
+DeskRules with_all_defaults(DeskRules rules) {
+  rules.set_suspension_scope(rules.suspension_scope());
+  rules.set_conceded_walkovers_serve(rules.conceded_walkovers_serve());
+  rules.set_propose_fines(rules.propose_fines());
+  if (!rules.has_late_result_days())
+    rules.set_late_result_days(default_late_result_days);
+  const auto is_unset = [](const Money& fine) { return fine.ByteSizeLong() == 0; };
+  if (is_unset(rules.yellow_card_fine()))
+    rules.clear_yellow_card_fine();
+  if (is_unset(rules.red_card_fine()))
+    rules.clear_red_card_fine();
+  if (is_unset(rules.walkover_fine()))
+    rules.clear_walkover_fine();
+  if (is_unset(rules.late_result_fine()))
+    rules.clear_late_result_fine();
+  if (rules.yellow_card_steps().steps().empty())
+    rules.clear_yellow_card_steps();
   return rules;
 }
 
@@ -346,11 +381,13 @@ void take_declined(const std::string& account, DeskMatch& match) {
 void take_suspension(const Suspension& x, state& now) {
   auto& all = *now.mutable_suspensions();
   auto is_same = [&x](const Suspension& other) {
+    if (!x.carried_from().empty() || !other.carried_from().empty())
+      return have_common_origin(other, x) && are_for_same_player(other, x);
     return other.team() == x.team() && other.player() == x.player() && other.name() == x.name()
            && other.number() == x.number();
   };
   all.erase(std::remove_if(all.begin(), all.end(), is_same), all.end());
-  if (x.matches() > 0 || x.number() > 0)
+  if (x.carried_from().empty() ? x.matches() > 0 || x.number() > 0 : !x.date().empty())
     *all.Add() = x;
 }
 
@@ -368,21 +405,30 @@ void take_registration(const Registration& x, state& now) {
 void note_results(const state& before, const DeskNews& news, const header& head, state& next,
                   decision<event>& result) {
   for (const auto& fixture : news.fixtures())
-    if (auto note = note_for_result(before, fixture, head.time_ms, news.time_zone())) {
+    if (auto note = note_for_result(before, news, fixture, head.time_ms)) {
       *result.events.emplace_back().mutable_result_noted() = std::move(*note);
       match_desk::apply(next, result.events.back());
     }
 }
 
-/// Whether news repeats a finished season to a desk that asked for its rounds.
-bool is_told_again(const state& now, const DeskNews& news) {
-  return now.known() && news.has_rounds() && news.next_season() == now.next_season();
+/// Drops the reports that an undo has brought back, if they would only enter the same result again.
+void drop_spent_reports(const state& before, const DeskNews& news, const header& head, state& next,
+                        decision<event>& result) {
+  for (const auto& fixture : news.fixtures())
+    if (const auto& was = match_or_none(before, fixture.number()).fixture();
+        was.has_score() && !fixture.has_score()
+        && would_repeat_result(next, match_or_none(next, fixture.number()), was.score(),
+                               head.time_ms)) {
+      result.events.emplace_back().set_reports_spent(fixture.number());
+      match_desk::apply(next, result.events.back());
+    }
 }
 
 void take_players(const event::Lined& x, DeskMatch& match) {
   *(x.away() ? match.mutable_away_players() : match.mutable_home_players()) = x.players();
   *(x.away() ? match.mutable_away_exchanged() : match.mutable_home_exchanged()) = x.exchanged();
-  if (match.fixture().stage() > 0 && match.fixture().has_score())
+  if (match.fixture().stage() > 0 && match.fixture().has_score()
+      && !match.result_note().not_played())
     match.set_took_place(true);
 }
 
@@ -468,7 +514,7 @@ decided<event> match_desk::decide(const state& now, const DeskGet& message, cons
   Desk reply;
   reply.set_league(message.league());
   reply.set_season(message.season());
-  *reply.mutable_rules() = rules_of(now);
+  *reply.mutable_rules() = with_all_defaults(rules_of(now));
   const auto& team = message.team();
   for (auto& match : now.matches())
     if ((is_in_question(match) || !match.problem().empty())
@@ -476,7 +522,8 @@ decided<event> match_desk::decide(const state& now, const DeskGet& message, cons
       *reply.add_reports() = as_told(now, match);
   for (auto& word : now.consents()) {
     const auto* request = find_request(now, word.request());
-    if (team.empty() || word.team() == team || (request && request->team() == team))
+    if (request && request->state() == OPEN
+        && (team.empty() || word.team() == team || request->team() == team))
       *reply.add_consents() = word;
   }
   for (auto& ground : now.closed())
@@ -504,8 +551,10 @@ decided<event> match_desk::decide(const state& now, const DeskNews& message, con
   }
   if (head.allows(4))
     note_results(now, message, head, next, result);
-  if (!message.next_season().empty() && next.tie_rules().empty() && !is_told_again(now, message))
-    carry_over_division(next, message, result);
+  if (!message.ruling().retracts().empty())
+    drop_spent_reports(now, message, head, next, result);
+  if (starts_next_season(now, message) && next.tie_rules().empty())
+    carry_over_division(next, message, head, result);
   // Both clubs may have said the same of a match that has changed a little since.
   for (auto& fixture : message.fixtures()) {
     const auto place = static_cast<int>(fixture.number()) - 1;
@@ -538,8 +587,13 @@ void match_desk::add_consequences(const state& before, const header& head, decis
   auto after = before;
   for (auto& fact : made.events)
     apply(after, fact);
+  if (head.allows(5)) {
+    note_settling_reports(before, after, made);
+    follow_with_exemptions(before, after, made);
+    pass_on_suspensions(before, after, head, made);
+  }
   send_desk_alerts(before, after, head, made);
-  apply_tariff(before, after, head, made);
+  follow_with_fines(before, after, head, made);
   publish_live_changes(before, after, made);
   if (head.allows(3))
     follow_people(after, made);
@@ -591,6 +645,18 @@ void match_desk::apply(state& now, const event& fact) {
     }
     case event::kDropped:
       drop_reports(match(fact.dropped()));
+      match(fact.dropped()).clear_home_reported_for();
+      match(fact.dropped()).clear_away_reported_for();
+      break;
+    case event::kReportsSpent:
+      drop_reports(match(fact.reports_spent()));
+      break;
+    case event::kBeforeSettling:
+      store_before_settling(fact.before_settling(),
+                            match(fact.before_settling().fixture().number()));
+      break;
+    case event::kExemptionsChanged:
+      apply_exemptions(fact.exemptions_changed(), now);
       break;
     case event::kConsented:
       take_consent(fact.consented(), now);
@@ -606,6 +672,7 @@ void match_desk::apply(state& now, const event& fact) {
       break;
     case event::kSheet:
       *match(fact.sheet().number()).mutable_sheet() = fact.sheet();
+      match(fact.sheet().number()).mutable_card_terms()->MergeFrom(fact.card_terms());
       break;
     case event::kFined: {
       auto& fined = match(fact.fined().number());
@@ -630,6 +697,15 @@ void match_desk::apply(state& now, const event& fact) {
     case event::kSuspended:
       take_suspension(fact.suspended(), now);
       break;
+    case event::kCarried:
+      store_carried(fact.carried(), now);
+      break;
+    case event::kPassedOn:
+      if (fact.passed_on().ByteSizeLong() == 0)
+        now.clear_passed_on();
+      else
+        *now.mutable_passed_on() = fact.passed_on();
+      break;
     case event::kRegistered:
       take_registration(fact.registered(), now);
       break;
@@ -644,10 +720,12 @@ void match_desk::apply(state& now, const event& fact) {
       drop_outdated_exemptions(now);
       break;
     case event::kPeopleLinked:
-      if (fact.people_linked().whole())
+      if (fact.people_linked().whole()) {
         *now.mutable_people() = fact.people_linked().links();
-      else
+      } else {
         update_links(fact.people_linked().links(), *now.mutable_people());
+        count_later_transfers(fact.people_linked().links(), now);
+      }
       break;
     case event::kRuled:
       *now.mutable_rules() = fact.ruled();

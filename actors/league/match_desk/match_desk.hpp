@@ -55,7 +55,7 @@ struct match_desk {
                    MatchReport, RefereeAppoint, PlayerSuspend, PlayerRegister, PlayerApprove,
                    RefereeAnswer, RefereeGet, NoteAcknowledge, DeskGet, DeskNews, DeskLink,
                    DeskShare, DeskUndoStep, AgeChecked, DeskPeople, SquadChecked, LiveRecord,
-                   LiveRemove>;
+                   LiveRemove, DeskCarry>;
 
   /// Takes the report of one club in the place of what it said before. When the other one has said
   /// the same, that is the result. Refuses a match that is another's, has no day, or is not due. A
@@ -97,8 +97,11 @@ struct match_desk {
   static decided<event> decide(const state&, const RefereeAnswer&, const header&);
   static decided<event> decide(const state&, const RefereeGet&, const header&);
 
-  /// The next season's desk gets what is left of a suspension by this message.
+  /// Imposes, changes or lifts a suspension.
   static decided<event> decide(const state&, const PlayerSuspend&, const header&);
+
+  /// Replaces the suspensions that one desk of the previous season has passed on.
+  static decided<event> decide(const state&, const DeskCarry&, const header&);
 
   static decided<event> decide(const state&, const PlayerRegister&, const header&);
   /// Refuses to approve a named player who fails the age check, unless it is a dispensation.
@@ -128,8 +131,8 @@ struct match_desk {
   /// One report has become enough, or a command has waited too long for the divisions' settings.
   static decided<event> decide(const state&, const deadline_passed&, const header&);
 
-  /// Sends changes on: disciplinary points to the table, records to the linked desks, age limits to
-  /// the teams, and alerts to the mail manager.
+  /// Sends changes on: disciplinary points to the table, records to the linked desks, suspensions
+  /// to the next season, age limits to the teams, and alerts to the mail manager.
   static void add_consequences(const state& before, const header&, decision<event>& made);
 
   static void apply(state&, const event&);

@@ -1,6 +1,5 @@
 // What leagues keep of a match besides its result, if they want to: who played, and cards with
 // what follows from them.
-#include "actors/league/local_date.hpp"
 #include "actors/league/match_desk/age_checks.hpp"
 #include "actors/league/match_desk/club_cards.hpp"
 #include "actors/league/match_desk/desk_commands.hpp"
@@ -14,14 +13,13 @@
 #include "actors/league/match_desk/named_players.hpp"
 #include "actors/league/match_desk/referee_reports.hpp"
 #include "actors/league/match_desk/sheet_checks.hpp"
-#include "actors/league/match_desk/tariff.hpp"
 #include "actors/league/match_values.hpp"
-#include "actors/league/revisions.hpp"
 #include "actors/league/season_phrases.hpp"
-#include "actors/league/squad_checks.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/privacy/removed_person.hpp"
 #include "messages/runtime/text.hpp"
+#include "actors/league/match_desk/card_terms.hpp"
+#include "actors/league/match_desk/match_sides.hpp"
 
 #include <algorithm>
 #include <set>
@@ -74,9 +72,7 @@ NamedPlayer published_player(const LinedPlayer& x) {
   return shown;
 }
 
-/// `message` is a MatchReport or a MatchSheet.
-template <class Message>
-std::optional<phrase> check_cards(const Fixture& fixture, const Message& message) {
+std::optional<phrase> check_cards(const Fixture& fixture, const MatchSheet& message) {
   if (message.cards_size() > max_match_cards)
     return phrase("sheet.too-many-cards", "A match report can have at most {most} cards.",
                   {{"most", max_match_cards}});
@@ -99,21 +95,6 @@ std::optional<phrase> check_cards(const Fixture& fixture, const Message& message
                   "The note in a match report can be at most {most} characters long.",
                   {{"most", max_text_code_points}});
   return std::nullopt;
-}
-
-/// A competition secretary must not suspend the players of other competitions' teams.
-std::optional<refusal> check_suspended_team(const MatchDeskState& desk,
-                                            const PlayerSuspend& message, const header& head) {
-  const auto plays = [&team = message.team()](const DeskMatch& x) {
-    return x.fixture().home() == team || x.fixture().away() == team;
-  };
-  if (!needs_squad_check(head)
-      || (!message.team().empty() && std::ranges::any_of(desk.matches(), plays)))
-    return std::nullopt;
-  return refusal{FORBIDDEN, phrase("sheet.suspension-for-other-team",
-                                   "{team, team} has no match in this competition. Ask an "
-                                   "administrator to suspend the player.",
-                                   {{"team", excerpt(message.team())}})};
 }
 
 } // namespace
@@ -235,18 +216,18 @@ std::optional<refusal> take_club_cards(const state& now, const DeskMatch& match,
   if (!std::ranges::all_of(report.cards(), is_own))
     return refusal{FORBIDDEN, phrase("sheet.cards-of-opponents",
                                      "A club can only report the cards shown to its own players.")};
-  event fact;
-  auto& sheet = *fact.mutable_sheet();
+  MatchSheet sheet;
   sheet.set_number(report.number());
   sheet.set_from_clubs(true);
-  for (const auto& x : match.sheet().cards())
-    if (!is_own(x))
-      *sheet.add_cards() = x;
+  *sheet.mutable_cards() = match.sheet().cards();
+  *sheet.mutable_set_aside_cards() = match.sheet().set_aside_cards();
+  use_continuing_keys(now, match, sheet);
+  for (auto* cards : {sheet.mutable_cards(), sheet.mutable_set_aside_cards()})
+    cards->erase(std::remove_if(cards->begin(), cards->end(), is_own), cards->end());
   sheet.mutable_cards()->MergeFrom(report.cards());
   if (auto wrong = check_cards(match.fixture(), sheet))
     return refusal{INVALID_ARGUMENT, *wrong};
-  fine_for_cards(now, match, sheet, head, result);
-  result.record(std::move(fact));
+  record_sheet(now, match, std::move(sheet), head, result);
   return std::nullopt;
 }
 
@@ -266,9 +247,16 @@ decided<event> match_desk::decide(const state& now, const MatchReport& message,
     return refuse(NOT_FOUND, not_appointed(message.account(), message.number()));
   if (!message.cards().empty() && !rules_of(now).cards() && awaits_division_settings(now))
     return wait_for_season(now, message, head);
+  if (needs_mergers(now, match, head))
+    return wait_for_whole_season(now, waiting_command(number_of<MatchReport>, message, head));
   if (!message.cards().empty() && !rules_of(now).cards())
     return refuse(CONFLICT, cards_switched_off());
-  if (auto wrong = check_cards(fixture, message))
+  MatchSheet sheet;
+  sheet.set_number(message.number());
+  *sheet.mutable_cards() = message.cards();
+  sheet.set_text(message.text());
+  use_continuing_keys(now, match, sheet);
+  if (auto wrong = check_cards(fixture, sheet))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (message.has_score())
     if (auto wrong = check_said(now, fixture, message.score(), message.goals(), head.time_ms))
@@ -286,23 +274,19 @@ decided<event> match_desk::decide(const state& now, const MatchReport& message,
       said.set_account(message.account());
       *said.mutable_teams() = teams_with_scorers(fixture, message);
     }
+    if (head.allows(5) && !message.account().empty())
+      said.set_date(fixture.date());
     add_report(std::move(said), next, result);
     send_later_scorers(match, message, head, result);
   }
-  event fact;
-  auto& sheet = *fact.mutable_sheet();
-  sheet.set_number(message.number());
-  *sheet.mutable_cards() = message.cards();
-  sheet.set_text(message.text());
   if (head.allows(4))
-    *sheet.mutable_overruled_cards() = overruled_cards(match.sheet(), message.cards());
+    *sheet.mutable_overruled_cards() = overruled_cards(match.sheet(), sheet.cards());
   if (head.allows(3))
     sheet.set_unread(sheet.text() == match.sheet().text()
                        ? match.sheet().unread()
                        : !sheet.text().empty() && !message.account().empty());
-  fine_for_cards(now, match, sheet, head, result);
-  result.answer_with(sheet);
-  return std::move(result.record(std::move(fact)));
+  const auto recorded = record_sheet(now, match, std::move(sheet), head, result);
+  return std::move(result.answer_with(recorded));
 }
 
 decided<event> match_desk::decide(const state& now, const NoteAcknowledge& message, const header&) {
@@ -320,80 +304,6 @@ decided<event> match_desk::decide(const state& now, const NoteAcknowledge& messa
   *read.mutable_sheet() = sheet;
   read.mutable_sheet()->clear_unread();
   return std::move(result.record(std::move(read)));
-}
-
-decided<event> match_desk::decide(const state& now, const PlayerSuspend& message,
-                                  const header& head) {
-  const auto is_inherited = !head.from_outside();
-  if (!now.known() && !is_inherited)
-    return wait_for_season(now, message, head);
-  static constexpr field_name a_suspension{"sheet.a-suspension", "A suspension"};
-  if (auto stale = check_seen_revision(
-        message, [&] { return suspensions_revision(now); }, a_suspension))
-    return tl::unexpected{*stale};
-  if (auto wrong = check_person(message.player(), message.name()))
-    return refuse(INVALID_ARGUMENT, *wrong);
-  if (auto wrong = check_decision({}, message.date()))
-    return refuse(INVALID_ARGUMENT, *wrong);
-  if (auto wrong = check_suspended_team(now, message, head))
-    return tl::unexpected{*wrong};
-  if (message.number() > 0 && !message.date().empty())
-    return refuse(INVALID_ARGUMENT, "Give either `number` or `date`, but not both.");
-  if (message.matches() > max_suspended_matches)
-    return refuse(INVALID_ARGUMENT, phrase("sheet.suspension-too-long",
-                                           "A suspension can last at most {most} matches.",
-                                           {{"most", max_suspended_matches}}));
-  if (message.number() > 0)
-    if (auto found = find_match(now, message.number()); !found)
-      return tl::unexpected{found.error()};
-  if (now.suspensions_size() >= max_suspensions && !is_inherited)
-    return refuse(
-      CONFLICT,
-      phrase("sheet.too-many-suspensions",
-             "The league can impose at most {most} suspensions in a division in one season.",
-             {{"most", max_suspensions}}));
-  if (auto asked = ask_about_players(now, message, head))
-    return std::move(*asked);
-  event fact;
-  auto& made = *fact.mutable_suspended();
-  made.set_team(message.team());
-  made.set_player(message.player());
-  made.set_name(message.name());
-  made.set_number(message.number());
-  made.set_matches(message.matches());
-  made.set_left(message.matches());
-  made.set_reason(message.reason());
-  made.set_this_competition_only(message.this_competition_only());
-  const auto& zone = now.time_zone().empty() ? message.time_zone() : now.time_zone();
-  made.set_date(message.date().empty() ? local_date(head.time_ms, zone) : message.date());
-  if (message.number() > 0)
-    made.set_date(now.matches(static_cast<int>(message.number()) - 1).fixture().date());
-  // During an upgrade a command that needs the exemption is refused, instead of recorded wrongly.
-  if (message.number() == 0 && (head.allows(3) || !is_inherited))
-    discipline{now}.exempt_played_matches(made);
-  if (!message.date().empty())
-    keep_exemptions(made, now.league(), [&](std::string_view league, uint32_t number) {
-      const auto is_named
-        = [&](const auto& x) { return x.league() == league && x.number() == number; };
-      return league == now.league() ? std::ranges::count(message.already_played(), number) > 0
-                                    : std::ranges::any_of(message.played_elsewhere(), is_named);
-    });
-  decision<event> result;
-  // Only a desk that follows its season can pass the suspension on.
-  if (is_inherited)
-    ask_for_season(now, message.league(), message.season(), result);
-  // The player's earlier suspension from a date ends, also if it names their former team.
-  for (const auto& x : now.suspensions())
-    if (message.number() == 0 && x.number() == 0 && !x.player().empty()
-        && x.player() == made.player() && x.team() != made.team()) {
-      event lifted;
-      auto& ended = *lifted.mutable_suspended() = x;
-      ended.clear_matches();
-      ended.clear_left();
-      result.record(std::move(lifted));
-    }
-  result.answer_with(made);
-  return std::move(result.record(std::move(fact)));
 }
 
 } // namespace touchline::actors

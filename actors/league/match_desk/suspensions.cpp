@@ -1,6 +1,8 @@
 #include "actors/league/match_desk/suspensions.hpp"
 
 #include "actors/league/calendar.hpp"
+#include "actors/league/local_date.hpp"
+#include "actors/league/match_desk/departed_teams.hpp"
 #include "actors/league/match_desk/desk_links.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
 #include "actors/league/match_desk/served_matches.hpp"
@@ -168,6 +170,13 @@ const std::string& discipline::ban::team_on(const std::string& date) const {
   return *team;
 }
 
+void discipline::ban::move_on(const PlayerMove& move) {
+  if (moves.empty())
+    first_team = suspension.team();
+  moves.push_back(&move);
+  suspension.set_team(move.to_team());
+}
+
 discipline::moment discipline::when(size_t place, const Fixture& match) const {
   return {match.date(), match.time(), competitions_[place]->league(), match.number()};
 }
@@ -203,11 +212,15 @@ bool discipline::reaches_other_teams(const ban& x) const {
              && is_in_scope(origin.rules(), x.is_for_yellow_cards));
 }
 
-/// Without a key, a name identifies a player only within a team that they have played for.
+/// Without a key, a name identifies a player only within a team that they have played for. So it
+/// does with a key from another team that was merged into this one.
 bool discipline::is_same_person(const Suspension& x, const std::string& team,
                                 const std::string& key, const std::string& name) const {
   if (!x.player().empty() && !key.empty())
-    return people_.person_of(x.player()) == people_.person_of(key);
+    return people_.person_of(x.player()) == people_.person_of(key)
+           || (x.team() == team && !people_.is_linked(x.player())
+               && !people_.plays_for(x.player(), team) && people_.plays_for(key, team)
+               && folded_name(x.name()) == folded_name(name));
   return (x.team() == team || people_.has_moved_with(key, x.team()))
          && folded_name(x.name()) == folded_name(name);
 }
@@ -284,6 +297,9 @@ void discipline::add_competitions() {
   });
   own_ = static_cast<size_t>(std::ranges::find(competitions_, own_record_.get())
                              - competitions_.begin());
+  for (const auto* competition : competitions_)
+    for (const auto& x : competition->decided().left())
+      left_on_.emplace(x.team(), x.date());
 }
 
 void discipline::add_bans_for_cards() {
@@ -336,26 +352,94 @@ void discipline::add_decided_bans(size_t place) {
 }
 
 /// The old team goes on serving it if the new one has no matches in which it applies.
-void discipline::follow_transfers(ban& x) const {
-  const auto moves = people_.moves_of(x.suspension.player());
-  const auto& team = x.suspension.team();
+void discipline::follow_transfers(ban& x, const std::string& key, const std::string& since) const {
+  const auto moves = people_.moves_of(key);
+  const auto team = x.suspension.team();
   auto first = std::ranges::find(moves, team, &PlayerMove::from_team);
   for (auto at = first; at != moves.end(); ++at)
-    if ((*at)->to_team() == team && (*at)->date() <= x.suspension.date())
+    if ((*at)->to_team() == team && (*at)->date() <= since)
       first = at + 1;
   for (auto at = first; at != moves.end(); ++at)
     for (size_t place = 0; place < competitions_.size(); ++place)
       if (applies_in(x, place) && has_team(*competitions_[place], (*at)->to_team())) {
-        x.moves.push_back(*at);
+        x.move_on(**at);
         break;
       }
-  if (x.moves.empty())
-    return;
-  x.first_team = team;
-  x.suspension.set_team(x.moves.back()->to_team());
 }
 
-discipline::discipline(const MatchDeskState& desk)
+/// Whether a key is registered or has had a card this season.
+bool discipline::is_in_use(const other_entry& entry) const {
+  const auto is_named = [&entry](const auto& x) { return x.player() == entry.key; };
+  const auto has_card
+    = [&](const match_record& x) { return std::ranges::any_of(x.cards(), is_named); };
+  return std::ranges::any_of(desk_.registrations(), is_named)
+         || std::ranges::any_of(competitions_, [&](const SharedRecord* x) {
+              return std::ranges::any_of(x->registered().registrations(), is_named)
+                     || std::ranges::any_of(x->matches(), has_card);
+            });
+}
+
+/// In the order in which they were merged. A key that was merged before the suspension may be from
+/// a team that the person left long ago, so it counts only if it is still in use.
+std::vector<discipline::other_entry> discipline::other_entries(const ban& x,
+                                                               int64_t merged_by_ms) const {
+  const auto& player = x.suspension.player();
+  const auto& left_on = left_on_.at(x.suspension.team());
+  const auto& since
+    = left_on.empty() ? x.suspension.date() : std::min(left_on, x.suspension.date());
+  std::set<std::string> teams;
+  for (size_t place = 0; place < competitions_.size(); ++place)
+    if (!competitions_[place]->cup() && applies_in(x, place))
+      for (const auto& match : competitions_[place]->matches())
+        teams.insert({match.fixture().home(), match.fixture().away()});
+  teams.erase(x.suspension.team());
+  std::vector<other_entry> all;
+  for (const auto& key : people_.ids_of(player))
+    for (const auto& team : teams) {
+      if (key == player || !people_.plays_for(key, team))
+        continue;
+      other_entry entry{std::max(people_.first_merged_ms(player), people_.first_merged_ms(key)),
+                        key, team};
+      if (entry.merged_ms <= merged_by_ms
+          && (local_date(entry.merged_ms, desk_.time_zone()) >= since || is_in_use(entry)))
+        all.push_back(std::move(entry));
+    }
+  std::ranges::stable_sort(all, {}, &other_entry::merged_ms);
+  return all;
+}
+
+/// Empty if the team has played no match that serves a suspension.
+std::string discipline::last_match_date(const std::string& team) const {
+  std::string last;
+  for (const auto* competition : competitions_)
+    for (const auto& match : competition->matches())
+      if (match.fixture().has_score() && is_counted(match, team))
+        last = std::max(last, match.fixture().date());
+  return last;
+}
+
+/// The next team's matches count once the two keys are merged and the old team has played its last.
+void discipline::follow_to_next_team(ban& x, int64_t merged_by_ms) {
+  if (!left_on_.contains(x.suspension.team()) || !people_.is_linked(x.suspension.player()))
+    return;
+  for (const auto& entry : other_entries(x, merged_by_ms)) {
+    if (!left_on_.contains(x.suspension.team()))
+      return;
+    auto& step = steps_to_next_teams_.emplace_back();
+    step.set_player(entry.key);
+    step.set_date(std::max(local_date(entry.merged_ms, desk_.time_zone()),
+                           last_match_date(x.suspension.team())));
+    // The person may have been transferred since.
+    const auto transfers = people_.moves_of(entry.key);
+    const auto later = std::ranges::find_if(
+      transfers, [&step](const PlayerMove* move) { return move->date() > step.date(); });
+    step.set_to_team(later == transfers.end() ? entry.team : (*later)->from_team());
+    x.move_on(step);
+    follow_transfers(x, entry.key, step.date());
+  }
+}
+
+discipline::discipline(const MatchDeskState& desk, int64_t merged_by_ms)
   : desk_{desk},
     people_{desk.people()},
     own_teams_{teams_at(desk)},
@@ -364,6 +448,8 @@ discipline::discipline(const MatchDeskState& desk)
   add_bans_for_cards();
   for (size_t place = 0; place < competitions_.size(); ++place)
     add_decided_bans(place);
+  for (auto& x : bans_)
+    x.suspension.set_team(std::string{continuing_team(desk, x.suspension.team())});
   std::erase_if(bans_, [this](const ban& x) {
     return x.origin != own_
            && (!applies_in(x, own_)
@@ -371,7 +457,12 @@ discipline::discipline(const MatchDeskState& desk)
                    && !people_.is_linked(x.suspension.player())));
   });
   for (auto& x : bans_) {
-    follow_transfers(x);
+    follow_transfers(x, x.suspension.player(), x.suspension.date());
+    follow_to_next_team(x, merged_by_ms);
+    if (left_on_.contains(x.suspension.team()))
+      x.suspension.set_team_left(true);
+    else
+      x.suspension.clear_seasons_without_team();
     const auto served
       = count_matches(x, [](size_t, const Fixture& match) { return match.has_score(); });
     x.suspension.set_left(x.suspension.matches() - std::min(x.suspension.matches(), served));
@@ -435,13 +526,22 @@ std::vector<Suspension> discipline::running(const std::string& team) const {
     if (!is_outstanding(ban.suspension))
       continue;
     const auto x = with_effective_exemptions(ban);
-    if (team.empty() ? ban.origin == own_ || !has_left(ban) : x.team() == team)
-      all.push_back(x);
-    if (team.empty() || !people_.is_linked(x.player()))
+    if (team.empty()) {
+      if (ban.origin == own_ || !has_left(ban))
+        all.push_back(x);
       continue;
-    for (const auto& key : people_.ids_of(x.player()))
-      if (people_.plays_for(key, team)
-          && (key == x.player() ? x.team() != team : reaches_other_teams(ban))) {
+    }
+    const auto keys = people_.ids_of(x.player());
+    const auto is_in_team = [&](const std::string& key) { return people_.plays_for(key, team); };
+    // A person's next team knows them by another key.
+    if (x.team() == team && (is_in_team(x.player()) || std::ranges::none_of(keys, is_in_team)))
+      all.push_back(x);
+    if (!people_.is_linked(x.player()))
+      continue;
+    for (const auto& key : keys)
+      if (is_in_team(key)
+          && (key == x.player() ? x.team() != team
+                                : x.team() == team || reaches_other_teams(ban))) {
         auto& listed = all.emplace_back(x);
         listed.set_team(team);
         listed.set_player(key);

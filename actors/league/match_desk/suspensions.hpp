@@ -8,7 +8,10 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <functional>
+#include <limits>
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -31,7 +34,7 @@ bool is_outstanding(const Suspension& x);
 /// Linked desks reach the same answer for a team, because they apply the same rules to the same
 /// matches. A suspension is served by the matches of one team, which a transfer changes, and keeps
 /// the person out of all their teams until then. If that team changes division, its matches in both
-/// count. The desk must outlive this.
+/// count. If it leaves the league, the person's next team takes over. The desk must outlive this.
 class discipline {
 public:
   struct ban {
@@ -41,16 +44,23 @@ public:
     /// The index of the competition in which it was incurred.
     size_t origin = 0;
     bool is_for_yellow_cards = false;
-    /// The player's transfers since it was incurred, to teams that can serve it.
+    /// The player's transfers since it was incurred, to teams that can serve it. The step from a
+    /// team that has left to the person's next team is listed as one, under their key there.
     std::vector<const PlayerMove*> moves = {};
     /// The team with which it was incurred, if there are such transfers.
     std::string first_team = {};
 
     /// The team whose match on this date counts.
     const std::string& team_on(const std::string& date) const;
+
+    /// Hands it to the team that the player has moved to. `move` must outlive it.
+    void move_on(const PlayerMove& move);
   };
 
-  explicit discipline(const MatchDeskState& desk);
+  static constexpr int64_t all_merges = std::numeric_limits<int64_t>::max();
+
+  /// Two keys that were merged after `merged_by_ms` do not give a person a next team.
+  explicit discipline(const MatchDeskState& desk, int64_t merged_by_ms = all_merges);
 
   /// In the order in which they began.
   const std::vector<ban>& bans() const { return bans_; }
@@ -82,6 +92,13 @@ private:
     bool is_after_reset = false;
   };
 
+  /// Another of a person's keys, and the team that has it.
+  struct other_entry {
+    int64_t merged_ms = 0;
+    std::string key;
+    std::string team;
+  };
+
   /// The order in which matches are played: date, time, competition and number.
   using moment = std::tuple<std::string_view, std::string_view, std::string_view, uint32_t>;
 
@@ -105,7 +122,11 @@ private:
   void add_competitions();
   void add_bans_for_cards();
   void add_decided_bans(size_t place);
-  void follow_transfers(ban& x) const;
+  void follow_transfers(ban& x, const std::string& key, const std::string& since) const;
+  void follow_to_next_team(ban& x, int64_t merged_by_ms);
+  std::vector<other_entry> other_entries(const ban& x, int64_t merged_by_ms) const;
+  bool is_in_use(const other_entry& entry) const;
+  std::string last_match_date(const std::string& team) const;
 
   const MatchDeskState& desk_;
   person_index people_;
@@ -115,6 +136,9 @@ private:
   /// Divisions first, then cups, each by key.
   std::vector<const SharedRecord*> competitions_;
   size_t own_ = 0;
+  /// The teams that have left the league, with the date if it is known.
+  std::map<std::string, std::string> left_on_;
+  std::deque<PlayerMove> steps_to_next_teams_;
   std::vector<ban> bans_;
 };
 

@@ -55,7 +55,19 @@ PersonLinks change_of_links(const state& now, const event& change) {
     *links.add_people() = change.split();
   }
   *links.mutable_moves() = change.moved().moves();
+  *links.mutable_first_merges() = change.first_merges();
   return links;
+}
+
+void note_first_merges(const state& now, const PersonMerge& message, int64_t time_ms,
+                       event& change) {
+  for (const auto* id : {&message.person(), &message.other()})
+    if (person_with(now.links(), *id).ids_size() == 1
+        && !std::ranges::contains(now.links().first_merges(), *id, &FirstMerge::id)) {
+      auto& first = *change.add_first_merges();
+      first.set_id(*id);
+      first.set_time_ms(time_ms);
+    }
 }
 
 DeskPeople message_to(const PeopleFollow& desk, PersonLinks links) {
@@ -108,7 +120,7 @@ MergedPerson without_ids(MergedPerson person, const MergedPerson& removed) {
 }
 
 decided<event> people_register::decide(const state& now, const PersonMerge& message,
-                                       const header&) {
+                                       const header& head) {
   if (auto wrong = check_pair(now, message))
     return tl::unexpected{*wrong};
   auto person = person_with(now.links(), message.person());
@@ -127,6 +139,8 @@ decided<event> people_register::decide(const state& now, const PersonMerge& mess
                                    {{"most", max_merged_people}}));
   event change;
   *change.mutable_merged() = person;
+  if (head.allows(5))
+    note_first_merges(now, message, head.time_ms, change);
   return std::move(record_and_tell_desks(now, std::move(change)).answer_with(person));
 }
 

@@ -17,9 +17,23 @@ void update_links(const PersonLinks& change, PersonLinks& links) {
       *people.Add() = person;
   }
   auto& moves = *links.mutable_moves();
-  moves.MergeFrom(change.moves());
+  for (const auto& move : change.moves()) {
+    if (!move.undone()) {
+      *moves.Add() = move;
+      continue;
+    }
+    const auto last = std::find_if(moves.rbegin(), moves.rend(), [&move](const PlayerMove& x) {
+      return x.player() == move.player() && x.from_team() == move.from_team()
+             && x.to_team() == move.to_team() && x.date() == move.date();
+    });
+    if (last != moves.rend())
+      moves.erase(std::prev(last.base()));
+  }
   if (moves.size() > max_followed_transfers)
     moves.DeleteSubrange(0, moves.size() - max_followed_transfers);
+  auto& merges = *links.mutable_first_merges();
+  merges.MergeFrom(change.first_merges());
+  merges.DeleteSubrange(0, std::max(0, merges.size() - max_first_merges));
   if (!change.leagues().empty())
     *links.mutable_leagues() = change.leagues();
 }
@@ -39,6 +53,8 @@ person_index::person_index(const PersonLinks& links) {
       people_.emplace(id, &person);
   for (const auto& move : links.moves())
     moves_[move.player()].push_back(&move);
+  for (const auto& merge : links.first_merges())
+    first_merged_ms_.emplace(merge.id(), merge.time_ms());
 }
 
 std::string_view person_index::person_of(std::string_view id) const {
@@ -58,6 +74,11 @@ std::span<const PlayerMove* const> person_index::moves_of(std::string_view key) 
   if (at == moves_.end())
     return {};
   return at->second;
+}
+
+int64_t person_index::first_merged_ms(std::string_view id) const {
+  const auto at = first_merged_ms_.find(id);
+  return at == first_merged_ms_.end() ? 0 : at->second;
 }
 
 bool person_index::is_linked(std::string_view key) const {

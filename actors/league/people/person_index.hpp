@@ -3,6 +3,7 @@
 
 #include "messages/league/clubs/person_links.hpp"
 
+#include <cstdint>
 #include <map>
 #include <span>
 #include <string>
@@ -13,6 +14,9 @@ namespace touchline::actors {
 
 /// Transfers that suspensions and registrations can follow. Beyond that, the oldest is forgotten.
 inline constexpr int max_followed_transfers = 4'096;
+
+/// Ids whose first merge has a known time. Beyond that, the oldest is forgotten.
+inline constexpr int max_first_merges = 8'192;
 
 /// Applies a change, as PersonLinks describes it.
 void update_links(const PersonLinks& change, PersonLinks& links);
@@ -34,6 +38,9 @@ public:
   /// The transfers of the player with this key, oldest first.
   std::span<const PlayerMove* const> moves_of(std::string_view key) const;
 
+  /// When an id was first merged. 0 if that is not known.
+  int64_t first_merged_ms(std::string_view id) const;
+
   /// Whether a key has been merged or transferred.
   bool is_linked(std::string_view key) const;
 
@@ -50,6 +57,7 @@ public:
 private:
   std::map<std::string_view, const MergedPerson*> people_;
   std::map<std::string_view, std::vector<const PlayerMove*>> moves_;
+  std::map<std::string_view, int64_t> first_merged_ms_;
 };
 
 } // namespace touchline::actors

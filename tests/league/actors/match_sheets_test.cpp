@@ -223,14 +223,7 @@ BOOST_AUTO_TEST_CASE(the_league_decides_how_long_somebody_is_suspended) {
   BOOST_TEST_REQUIRE(season.open().suspensions_size() == 1);
   BOOST_TEST(season.open().suspensions(0).left() == 3u);
   season.record(2, 0, 0);
-  // What is left goes on in the next season.
-  InfoSeasonSucceeded next;
-  season_office::about(next);
-  next.set_next_season("2023-24");
-  season.to_league(next);
-  BOOST_TEST_REQUIRE(season.suspended_on.size() == 1u);
-  BOOST_TEST(season.suspended_on[0].matches() == 2u);
-  BOOST_TEST(season.suspended_on[0].season() == "2023-24");
+  BOOST_TEST(season.open().suspensions(0).left() == 2u);
   longer.set_matches(0);
   season.to_desk(longer);
   BOOST_TEST(season.open().suspensions_size() == 0);
