@@ -16,6 +16,7 @@ import { HistoryEntry, readHistory } from '../history/history_entry.js';
 import { line, matchesOf, outcomeOf, titleOf } from '../fixtures/league_matches.js';
 import { readLeagueSeason } from '../signed_in/league_season.js';
 import { MergerForm, WithdrawalForm } from './leaving_forms.js';
+import { teamNameIn } from './suspended_namesake.js';
 import { texts } from './texts/discipline.js';
 import { administers, managedCompetitions } from '../signed_in/committee.js';
 import { countsInTable } from '../shared/result_rules.js';
@@ -113,13 +114,13 @@ export class DisciplinePage extends Component {
    * @param {any} division
    * @param {Api.Suspension} suspension
    */
-  async lift(division, { team, player, name, number }) {
+  async lift(division, { team, player, name, number, carried_from }) {
     const words = texts.suspension;
     if (!confirm(words.confirmLift(name))) return;
     const outcome = await send({
       method: 'POST',
       path: `${leaguePath(division.where)}suspensions`,
-      body: { team, player, name, number, matches: 0 },
+      body: { team, player, name, number, carried_from, matches: 0 },
       label: words.liftOf(name)
     });
     this.setState({
@@ -134,8 +135,13 @@ export class DisciplinePage extends Component {
     const incurredHere = (deskOf(division.where)?.suspensions ?? []).filter(x => !x.league);
     return incurredHere.map(x =>
       row(
-        words.line(x.name, division.names.get(x.team) ?? x.team),
-        line(words.left(x.left, x.matches), phraseText(x.phrase, x.reason), place),
+        words.line(x.name, teamNameIn(division, x.team)),
+        line(
+          words.left(x.left, x.matches),
+          phraseText(x.phrase, x.reason),
+          x.carried_from?.length > 0 && words.carried(x.carried_from[0].split('/')[0]),
+          x.team_left ? words.teamLeft : place
+        ),
         action(words.lift, () => this.lift(division, x), 'small', {
           'aria-label': words.liftOf(x.name)
         })

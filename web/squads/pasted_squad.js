@@ -181,7 +181,8 @@ function titleLine(line) {
   return { line, name, number: 0, position: '', born: '', problem: texts.problems.notAName(name), isDuplicate: false };
 }
 
-const comparable = name =>
+/** Ignores case, accents, punctuation and the order of words. */
+export const comparableName = name =>
   name
     .normalize('NFD')
     .replace(/[\p{M}.,'’]/gu, '')
@@ -191,7 +192,8 @@ const comparable = name =>
     .join(' ');
 
 /** Two players of one name are different people only if their dates of birth differ. */
-const isSamePlayer = (x, y) => comparable(x.name) === comparable(y.name) && !(x.born && y.born && x.born !== y.born);
+const isSamePlayer = (x, y) =>
+  comparableName(x.name) === comparableName(y.name) && !(x.born && y.born && x.born !== y.born);
 
 /**
  * Flags duplicates and numbers that are taken, and gives out the free numbers.

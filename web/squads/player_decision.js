@@ -10,6 +10,7 @@ import { today } from '../signed_in/weeks.js';
 import { leaguePath } from '../shared/route.js';
 import { birthday } from '../shared/words.js';
 import { Form } from '../signed_in/forms.js';
+import { SuspendedNamesake } from '../discipline/suspended_namesake.js';
 import { line } from '../fixtures/league_matches.js';
 import { texts } from './texts/registrations.js';
 
@@ -116,7 +117,9 @@ export class PlayerDecision extends Component {
           strong({}, candidate.name),
           isFlagged(candidate) && [' ', badge(texts.findings[candidate.age], 'bad')],
           p({ class: 'quiet' }, details(where, candidate)),
-          candidate.rejected_before && p({ class: 'bad-words' }, texts.rejectedBefore(candidate.rejected_before.reason))
+          candidate.rejected_before &&
+            p({ class: 'bad-words' }, texts.rejectedBefore(candidate.rejected_before.reason)),
+          el(SuspendedNamesake, { where, player: candidate })
         ),
         !form &&
           buttonRow(

@@ -23,6 +23,7 @@ import { today } from '../signed_in/weeks.js';
 import { birthday } from '../shared/words.js';
 import { amountField, fromMinorUnits, toMinorUnits } from '../signed_in/amounts.js';
 import { Form, openAfterSave } from '../signed_in/forms.js';
+import { SuspendedNamesake } from '../discipline/suspended_namesake.js';
 import { checkRoom } from '../quotas/room.js';
 import { pyramidOf } from '../shared/route.js';
 import { readSquad } from './pasted_squad.js';
@@ -286,6 +287,8 @@ export class SquadEditor extends Component {
       { class: 'card stack squad-editor' },
       h2({}, source.data.name, ' ', span({ class: 'quiet' }, texts.players(squad.length))),
       confirmation(saved),
+      addressOf &&
+        squad.map(({ player, name }) => el(SuspendedNamesake, { key: player, where, player: { team, player, name } })),
       isAdding
         ? panel(el(open === 'paste' ? PasteForm : PlayerForm, shared))
         : buttonRow(
