@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <map>
 #include <tuple>
+#include <ranges>
 
 namespace touchline::actors {
 
@@ -148,6 +149,13 @@ void count_one(team_counts& counts, uint32_t team) {
   ++counts[place];
 }
 
+/// The transfer was not counted if the team joined the season afterwards.
+void uncount_one(team_counts& counts, uint32_t team) {
+  auto place = size_in_event(team, max_directory_teams);
+  if (count_of(counts, place) > 0)
+    --counts[place];
+}
+
 /// The place of a team whose transfers are counted; nothing for one that is not in the season.
 std::optional<uint32_t> transferring_team(const state& now, const std::string& team) {
   return team.empty() ? std::nullopt : index_of_team(now.teams(), team);
@@ -236,6 +244,34 @@ event scored(const Fixture& fixture, const goal_list& goals) {
   return fact;
 }
 
+/// Makes an event about a later revision of a match keep the present scorers for an undo.
+event keeping_displaced(event fact, const state& now, const Fixture& fixture, const header& head) {
+  const auto known = now.scorers().find(fixture.number());
+  fact.set_displaces_scorers(head.allows(5) && known != now.scorers().end()
+                             && known->second.revision() < fixture.revision()
+                             && (fact.has_scored() || !fixture.has_score()));
+  return fact;
+}
+
+void displace_scorers(state::Scorers& known) {
+  if (known.displaced_size() >= max_earlier_scorers)
+    known.mutable_displaced()->DeleteSubrange(0, 1);
+  auto& kept = *known.add_displaced();
+  *kept.mutable_goals() = known.goals();
+  kept.set_revision(known.revision());
+}
+
+/// The scorers that a match had at an earlier revision. Null if they are no longer known.
+const goal_list* scorers_at(const state::Scorers& known, uint32_t revision) {
+  if (known.revision() <= revision)
+    return &known.goals();
+  for (const auto& x : known.displaced() | std::views::reverse)
+    if (x.revision() <= revision)
+      return &x.goals();
+  return known.displaced_size() < max_earlier_scorers ? &state::Scorers::default_instance().goals()
+                                                      : nullptr;
+}
+
 /// A result that was taken back takes its scorers with it.
 void apply_counted(const event::Counted& fact, state& now) {
   (*now.mutable_matches())[fact.fixture()] = fact.match();
@@ -280,7 +316,7 @@ decided<event> stats_manager::decide(const state&, const InfoFixtureListGenerate
 }
 
 decided<event> stats_manager::decide(const state& now, const InfoFixtureCompleted& message,
-                                     const header&) {
+                                     const header& head) {
   decision<event> result;
   const auto& fixture = message.fixture();
   if (fixture.play_off() || is_outdated(now.scorers(), fixture))
@@ -288,27 +324,33 @@ decided<event> stats_manager::decide(const state& now, const InfoFixtureComplete
   const auto known = now.scorers().find(fixture.number());
   if (message.goals_kept() && known == now.scorers().end())
     return result;
-  if (message.goals_kept())
-    return std::move(result.record(scored(fixture, scorers_of(known->second, fixture))));
+  const auto goals = message.goals_kept() ? scorers_of(known->second, fixture) : message.goals();
   // Without scorers there is nothing to remember, unless a correction takes earlier ones back,
   // which may still come.
   if (message.goals().empty() && fixture.revision() <= 1 && known == now.scorers().end())
     return result;
-  return std::move(result.record(scored(fixture, message.goals())));
+  return std::move(result.record(keeping_displaced(scored(fixture, goals), now, fixture, head)));
 }
 
 decided<event> stats_manager::decide(const state& now, const ScorersUpdate& message,
-                                     const header&) {
+                                     const header& head) {
   const auto& fixture = message.fixture();
   if (fixture.play_off() || !fixture.has_score() || is_outdated(now.scorers(), fixture))
     return decision<event>{};
+  const auto known = now.scorers().find(fixture.number());
+  if (message.has_restored_revision()) {
+    const auto* earlier = known == now.scorers().end()
+                            ? nullptr
+                            : scorers_at(known->second, message.restored_revision());
+    return earlier ? decision<event>{}.record(scored(fixture, *earlier)) : decision<event>{};
+  }
   goal_list goals;
-  if (const auto known = now.scorers().find(fixture.number()); known != now.scorers().end())
+  if (known != now.scorers().end())
     for (const auto& goal : known->second.goals())
       if (std::ranges::count(message.teams(), merged_key(now.rules(), goal.team())) == 0)
         *goals.Add() = goal;
   goals.MergeFrom(message.goals());
-  return decision<event>{}.record(scored(fixture, goals));
+  return decision<event>{}.record(keeping_displaced(scored(fixture, goals), now, fixture, head));
 }
 
 decided<event> stats_manager::decide(const state& now, const LeagueTableUpdateStats& message,
@@ -325,13 +367,14 @@ decided<event> stats_manager::decide(const state& now, const LeagueTableUpdateSt
 }
 
 decided<event> stats_manager::decide(const state& now, const InfoFixtureChanged& message,
-                                     const header&) {
+                                     const header& head) {
   const auto& fixture = message.fixture();
   decision<event> result;
   if (fixture.play_off() || is_outdated(now.matches(), fixture)
       || (!fixture.has_score() && !message.result_withdrawn()))
     return result;
-  return std::move(result.record(counted_match(now, fixture)));
+  return std::move(
+    result.record(keeping_displaced(counted_match(now, fixture), now, fixture, head)));
 }
 
 decided<event> stats_manager::decide(const state& now, const InfoSeasonChanged& message,
@@ -372,7 +415,10 @@ decided<event> stats_manager::decide(const state& now, const InfoPlayerTransferr
   if (!team)
     return result;
   event fact;
-  fact.set_transferred_in(*team);
+  if (message.is_undo())
+    fact.set_transfer_out_undone(*team);
+  else
+    fact.set_transferred_in(*team);
   return std::move(result.record(std::move(fact)));
 }
 
@@ -383,7 +429,10 @@ decided<event> stats_manager::decide(const state& now, const InfoPlayerTransferr
   if (!team)
     return result;
   event fact;
-  fact.set_transferred_out(*team);
+  if (message.is_undo())
+    fact.set_transfer_in_undone(*team);
+  else
+    fact.set_transferred_out(*team);
   return std::move(result.record(std::move(fact)));
 }
 
@@ -521,6 +570,8 @@ void stats_manager::apply(state& now, const event& fact) {
       break;
     }
     case event::kCounted:
+      if (fact.displaces_scorers())
+        displace_scorers((*now.mutable_scorers())[fact.counted().fixture()]);
       apply_counted(fact.counted(), now);
       break;
     case event::kRuled:
@@ -537,6 +588,8 @@ void stats_manager::apply(state& now, const event& fact) {
       now.Clear();
       break;
     case event::kScored:
+      if (fact.displaces_scorers())
+        displace_scorers((*now.mutable_scorers())[fact.scored().fixture()]);
       apply_scored(fact.scored(), now);
       break;
     case event::kRenamed:
@@ -549,6 +602,12 @@ void stats_manager::apply(state& now, const event& fact) {
       break;
     case event::kTransferredOut:
       count_one(*now.mutable_transfers_out(), fact.transferred_out());
+      break;
+    case event::kTransferInUndone:
+      uncount_one(*now.mutable_transfers_in(), fact.transfer_in_undone());
+      break;
+    case event::kTransferOutUndone:
+      uncount_one(*now.mutable_transfers_out(), fact.transfer_out_undone());
       break;
     case event::EVENT_NOT_SET:
       break;

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <utility>
 
 namespace touchline::actors {
 
@@ -45,6 +46,29 @@ uint32_t number_of_key(const TeamDetails& team, const std::string& key) {
   const auto* end = key.data() + key.size();
   auto [rest, failed] = std::from_chars(key.data() + prefix.size(), end, number);
   return failed == std::errc{} && rest == end && number <= max_named_players ? number : 0;
+}
+
+/// `position` counts from 1. If the squad has shrunk since, the player stays where they are.
+void move_up_to(TeamDetails& team, const std::string& transfer, uint32_t position) {
+  auto& squad = *team.mutable_squad();
+  const auto player = std::ranges::find(squad, transfer, &Player::transfer);
+  if (player == squad.end() || position == 0)
+    return;
+  for (auto i = static_cast<int>(player - squad.begin()); std::cmp_greater_equal(i, position); --i)
+    squad.SwapElements(i, i - 1);
+}
+
+void forget_former(TeamState& state, const std::string& transfer) {
+  auto& all = *state.mutable_details()->mutable_former_players();
+  const auto former = std::ranges::find(all, transfer, &FormerPlayer::transfer);
+  if (former == all.end())
+    return;
+  auto& departures = *state.mutable_departures();
+  const auto last
+    = std::ranges::find_last(departures, former->player().player(), &Departure::player);
+  if (!last.empty())
+    departures.erase(last.begin());
+  all.erase(former);
 }
 
 } // namespace
@@ -192,6 +216,17 @@ void remember_former(TeamDetails& team, const Player& player, const std::string&
   auto& kept = *team.mutable_former_players();
   if (kept.size() > max_former_players)
     kept.DeleteSubrange(0, kept.size() - max_former_players);
+}
+
+void restore_squad(TeamState& state, const TeamTransfer& part, const TransferUndo& undo) {
+  auto& team = *state.mutable_details();
+  if (part.step() == SIGN) {
+    move_up_to(team, part.transfer(), undo.squad_position());
+    if (!undo.reinstates())
+      forget_former(state, undo.transfer());
+  } else if (part.step() == RELEASE && undo.reinstates()) {
+    remember_former(team, part.player(), undo.transfer());
+  }
 }
 
 } // namespace touchline::actors

@@ -4,6 +4,7 @@
 #include "actors/league/team_manager/squad_rules.hpp"
 #include "actors/league/team_manager/team_manager.pb.h"
 #include "messages/league/clubs/teams.hpp"
+#include "messages/league/clubs/transfers.hpp"
 #include "messages/league/values.hpp"
 
 #include <optional>
@@ -77,5 +78,9 @@ void note_departure(TeamState& state, const Player& player);
 
 /// Remembers who left.
 void remember_former(TeamDetails& team, const Player& player, const std::string& transfer);
+
+/// Completes the team's `part` in a transfer that undoes another. A returning player gets their
+/// earlier position in the squad, and only a transfer that is in force leaves a former player.
+void restore_squad(TeamState& state, const TeamTransfer& part, const TransferUndo& undo);
 
 } // namespace touchline::actors

@@ -153,6 +153,10 @@ decided<event> team::decide(const state& now, const TransferRelease& message, co
   *fact.mutable_transferred()->mutable_player() = **player;
   auto yes = confirmation(details, message, RELEASE);
   *yes.mutable_player() = **player;
+  if (head.allows(5)) {
+    const auto at = std::ranges::find(details.squad(), (*player)->player(), &Player::player);
+    yes.set_squad_position(static_cast<uint32_t>(at - details.squad().begin()) + 1);
+  }
   return std::move(confirm_step(head, std::move(yes)).record(std::move(fact)));
 }
 
@@ -195,11 +199,15 @@ decided<event> team::decide(const state& now, const TransferPay& message, const 
                               + details.name() + " have signed the player.");
   auto fact = done(PAY, message.transfer());
   auto& fee = *fact.mutable_transferred()->mutable_fee() = message.fee();
+  if (message.has_undo() && head.allows(5))
+    *fact.mutable_transferred()->mutable_undo() = message.undo();
   if (kept->step() == SIGN) {
     fee.set_minor_units(-fee.minor_units());
   } else {
     *fact.mutable_transferred()->mutable_player() = kept->player();
-    date_departure(fact, message.time_zone(), head);
+    // The date belongs to the newest former player, and an undo does not add one.
+    if (!fact.transferred().has_undo() || message.undo().reinstates())
+      date_departure(fact, message.time_zone(), head);
   }
   return forward_balance(now, std::move(result.record(std::move(fact))));
 }

@@ -6,6 +6,7 @@
 #include "actors/league/mail_alerts.hpp"
 #include "actors/league/team_manager/squad_rules.hpp"
 #include "actors/league/transfer_manager/transfer_saga.hpp"
+#include "actors/league/transfer_manager/transfer_undo.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/privacy/removed_person.hpp"
 #include "messages/league/values.hpp"
@@ -14,9 +15,7 @@
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
-#include <array>
 #include <chrono>
-#include <span>
 
 namespace touchline::actors {
 
@@ -161,6 +160,7 @@ OpenTransfer transfer_of(const state& now, const Message& message, const header&
   if (message.has_fee())
     *details.mutable_fee() = message.fee();
   x.set_time_zone(now.time_zone());
+  x.set_undoable(head.allows(5));
   details.set_date(message.date().empty() ? local_date(head.time_ms, now.time_zone())
                                           : message.date());
   // Deadlines do not follow a clock that has jumped ahead.
@@ -257,18 +257,38 @@ event settled(const std::string& proposal) {
 
 // -- what follows ---------------------------------------------------------------------------------
 
-void report_moves(const std::string& league, std::span<const TransferDetails* const> transfers,
-                  decision<event>& out) {
+bool is_move(const TransferDetails& x) {
+  return x.state() == COMPLETED && !x.from_team().empty() && !x.to_team().empty();
+}
+
+PlayerMove move_of(const TransferDetails& x) {
+  PlayerMove move;
+  move.set_player(x.player().player());
+  move.set_from_team(x.from_team());
+  move.set_to_team(x.to_team());
+  move.set_date(x.date());
+  return move;
+}
+
+void report_move(const std::string& league, const OpenTransfer& x, decision<event>& out) {
+  if (!is_move(x.details()))
+    return;
   PeopleMoved message;
   message.set_league(league);
-  for (const auto* x : transfers)
-    if (x->state() == COMPLETED && !x->from_team().empty() && !x->to_team().empty()) {
-      auto& move = *message.add_moves();
-      move.set_player(x->player().player());
-      move.set_from_team(x->from_team());
-      move.set_to_team(x->to_team());
-      move.set_date(x->date());
-    }
+  auto& move = *message.add_moves() = move_of(x.details());
+  if (is_retraction(x)) {
+    move.mutable_from_team()->swap(*move.mutable_to_team());
+    move.set_undone(true);
+  }
+  out.send(std::move(message));
+}
+
+void report_earlier_moves(const state& now, const std::string& league, decision<event>& out) {
+  PeopleMoved message;
+  message.set_league(league);
+  for (const auto& x : now.closed())
+    if (is_move(x) && is_in_force(now, x.transfer()))
+      *message.add_moves() = move_of(x);
   if (!message.moves().empty())
     out.send(std::move(message));
 }
@@ -286,7 +306,7 @@ void add_advance(const state& now, const OpenTransfer& x, const TransferConfirm&
     out.answer_later(message.transfer(), after.details());
   }
   if (now.followed())
-    report_moves(message.league(), std::array{&after.details()}, out);
+    report_move(message.league(), after, out);
   event fact;
   *fact.mutable_confirmed() = message;
   out.record(std::move(fact));
@@ -334,17 +354,21 @@ void book_outside(state& now, const Money& fee, bool paid) {
 
 void close(state& now, int index) {
   auto& details = *now.mutable_open(index)->mutable_details();
-  if (details.state() == COMPLETED)
+  if (details.state() == COMPLETED) {
     now.set_completed(now.completed() + 1);
-  else
+    remember_undoable(now, now.open(index));
+  } else {
     now.set_cancelled(now.cancelled() + 1);
+  }
   auto with_outside = details.from_team().empty() || details.to_team().empty();
   if (details.state() == COMPLETED && with_outside && details.fee().minor_units() != 0)
     book_outside(now, details.fee(), details.from_team().empty());
   *now.add_closed() = std::move(details);
   now.mutable_open()->DeleteSubrange(index, 1);
-  if (now.closed_size() > max_closed_transfers)
+  if (now.closed_size() > max_closed_transfers) {
     now.mutable_closed()->DeleteSubrange(0, now.closed_size() - max_closed_transfers);
+    forget_unlisted(now);
+  }
 }
 
 template <class Predicate>
@@ -395,6 +419,8 @@ decided<event> transfer_manager::decide(const state& now, const TransferIn& mess
   details.set_player(player.player());
   details.set_name(player.name());
   details.clear_transfer();
+  if (message.has_revision() && head.allows(5))
+    link_to_undone(now, x);
   return begun(now, std::move(x), head);
 }
 
@@ -415,6 +441,8 @@ decided<event> transfer_manager::decide(const state& now, const TransferOut& mes
   x.set_wanted_shirt_number(message.new_shirt_number());
   x.mutable_details()->mutable_player()->set_shirt_number(message.shirt_number());
   x.mutable_details()->mutable_player()->set_player(message.player());
+  if (message.has_revision() && head.allows(5))
+    link_to_undone(now, x);
   return begun(now, std::move(x), head);
 }
 
@@ -599,8 +627,7 @@ decided<event> transfer_manager::decide(const state& now, const TransferList& me
 decided<event> transfer_manager::decide(const state& now, const TransferFollow& message,
                                         const header&) {
   decision<event> result;
-  report_moves(message.league(), {now.closed().data(), static_cast<size_t>(now.closed_size())},
-               result);
+  report_earlier_moves(now, message.league(), result);
   event change;
   change.set_followed(true);
   return std::move(result.record(std::move(change)));

@@ -1,6 +1,7 @@
 #include "actors/league/transfer_manager/transfer_saga.hpp"
 
 #include "actors/league/team_manager/squad_rules.hpp"
+#include "actors/league/transfer_manager/transfer_undo.hpp"
 
 #include <algorithm>
 #include <array>
@@ -74,8 +75,10 @@ void keep_player(OpenTransfer& x, const TransferConfirm& message) {
   auto& player = *x.mutable_details()->mutable_player();
   player = message.player();
   player.clear_transfer();
-  if (message.step() == RELEASE)
+  if (message.step() == RELEASE) {
     *x.mutable_released() = player;
+    x.set_squad_position(message.squad_position());
+  }
 }
 
 // -- the way back ---------------------------------------------------------------------------------
@@ -121,9 +124,10 @@ confirmation meaning_of_cancelled(const TransferSide& who, const TransferConfirm
 template <class Info>
 Info info_of(const OpenTransfer& x, side who, const Player& player) {
   const auto& details = x.details();
+  const auto& counted = who == side::buyer ? counted_buyer(x) : counted_seller(x);
   Info result;
-  result.set_league(at(x, who).league());
-  result.set_season(at(x, who).season());
+  result.set_league(counted.league());
+  result.set_season(counted.season());
   result.set_team(team_of(details, who));
   result.set_player(player.name());
   *result.mutable_details() = player;
@@ -131,6 +135,7 @@ Info info_of(const OpenTransfer& x, side who, const Player& player) {
   if (details.has_fee())
     *result.mutable_fee() = details.fee();
   result.set_transfer(details.transfer());
+  result.set_is_undo(is_retraction(x));
   return result;
 }
 
@@ -223,6 +228,8 @@ TransferStart start_of(const OpenTransfer& x, const LeagueRules& rules) {
   result.set_squad_min(rules.squad_min());
   result.set_squad_max(squad_limit(rules));
   result.set_time_zone(x.time_zone());
+  if (x.has_undoes())
+    *result.mutable_undo() = undo_of(x);
   return result;
 }
 

@@ -48,6 +48,8 @@ inline TransferSign sign_of(const TransferStart& terms) {
 inline TransferPay pay_of(const TransferStart& terms, const std::string& team) {
   auto result = transfer_message<TransferPay>(terms, team);
   result.set_time_zone(terms.time_zone());
+  if (terms.has_undo())
+    *result.mutable_undo() = terms.undo();
   if (terms.details().has_fee())
     *result.mutable_fee() = terms.details().fee();
   return result;

@@ -1040,3 +1040,73 @@ BOOST_AUTO_TEST_CASE(an_offer_is_replaced_taken_back_or_declined_and_there_are_n
   BOOST_TEST(
     league.refusal_of(purchase, command_head("in")).starts_with("invalid-argument: A player from"));
 }
+
+// -- undo -----------------------------------------------------------------------------------------
+
+namespace {
+
+header head_at(uint32_t revision, const std::string& id) {
+  auto head = command_head(id);
+  head.revision = revision;
+  return head;
+}
+
+/// Takes a purchase of Ann through all its steps. Returns whether it is announced as an undo.
+bool completes_as_undo(transfers_context& league, const TransferIn& request, const header& head) {
+  league.take(request, head);
+  const auto take_step = [&](const std::string& team, TransferStep step) {
+    auto x = confirm(team, step, ann(9));
+    x.set_transfer(head.id);
+    return league.take(x, head);
+  };
+  take_step(request.team(), RESERVE);
+  take_step(request.from_team(), RELEASE);
+  take_step(request.team(), SIGN);
+  take_step(request.from_team(), PAY);
+  return sent<InfoPlayerTransferredIn>(take_step(request.team(), PAY)).at(0).is_undo();
+}
+
+/// History's undo of `move`.
+TransferIn move_back(const transfers_context& league) {
+  auto x = move();
+  x.set_team("ash");
+  x.set_from_team("elm");
+  x.set_revision(actors::seen_transfers_revision(league.now()));
+  return x;
+}
+
+} // namespace
+
+BOOST_AUTO_TEST_CASE(a_transfer_from_before_revision_5_is_undone_by_an_ordinary_transfer) {
+  for (const auto& [done_at, undone_at] : {std::pair{4U, 4U}, {4U, 5U}, {5U, 5U}}) {
+    auto league = open_league();
+    BOOST_TEST(!completes_as_undo(league, move(), head_at(done_at, "t1")));
+    BOOST_TEST(league.now().undoable().empty() == (done_at == 4));
+    BOOST_TEST(completes_as_undo(league, move_back(league), head_at(undone_at, "t2"))
+               == (done_at == 5));
+  }
+}
+
+BOOST_AUTO_TEST_CASE(only_the_exact_opposite_with_a_revision_is_an_undo_and_only_once) {
+  auto league = open_league();
+  completes_as_undo(league, move(), head_at(5, "t1"));
+  auto request = move_back(league);
+  request.clear_revision();
+  BOOST_TEST(!completes_as_undo(league, request, head_at(5, "without-revision")));
+  request = move_back(league);
+  *request.mutable_fee() = pounds(701);
+  BOOST_TEST(!completes_as_undo(league, request, head_at(5, "other-fee")));
+  request = move_back(league);
+  request.set_date("2022-08-01");
+  BOOST_TEST(!completes_as_undo(league, request, head_at(5, "other-date")));
+  BOOST_TEST(completes_as_undo(league, move_back(league), head_at(5, "undo")));
+  BOOST_TEST(!completes_as_undo(league, move_back(league), head_at(5, "again")));
+}
+
+BOOST_AUTO_TEST_CASE(what_an_undo_needs_is_forgotten_with_the_closed_transfer) {
+  auto league = open_league();
+  for (int i = 0; i <= actors::max_closed_transfers; ++i)
+    completes_as_undo(league, move(), head_at(5, "t" + std::to_string(i)));
+  BOOST_TEST(league.now().undoable_size() == actors::max_closed_transfers);
+  BOOST_TEST(league.now().undoable(0).transfer() == "t1");
+}
