@@ -3,6 +3,7 @@ import { numberField, pair, selectField, textField } from '../components/control
 import { read } from '../components/data.js';
 import { isStruck } from '../shared/match_rules.js';
 import { activeSquadOf, teamPath } from '../signed_in/catalogue.js';
+import { playedField } from '../signed_in/match_played.js';
 import { awardMatch, expected, pairOf } from '../signed_in/matches.js';
 import { send } from '../signed_in/outbox.js';
 import { today } from '../signed_in/weeks.js';
@@ -54,15 +55,15 @@ export class AwardForm extends DisciplineForm {
    * @param {Api.Fixture} match
    */
   save(division, match) {
-    const { award, goals } = this.state;
+    const { award, goals, played } = this.state;
     const goalsOf = side => (award === side ? Number(goals) : 0);
     const score = { home: goalsOf('TO_HOME'), away: goalsOf('TO_AWAY'), award };
     const { where, names } = division;
-    const { method, path, body, label: title } = awardMatch(where, match, names, score, this.reason);
+    const { method, path, body, label: title } = awardMatch(where, match, names, score, this.reason, played);
     return send({ method, path, body, label: title });
   }
 
-  render(_, { number, award }) {
+  render(_, { number, award, played }) {
     const words = texts.award;
     const team = this.chosen();
     const division = team?.division;
@@ -81,10 +82,11 @@ export class AwardForm extends DisciplineForm {
       words.submit,
       () => this.save(division, /** @type {Api.Fixture} */ (match)),
       () => words.done(pairOf(names, match), winners?.[award]),
-      this.teamField('team', texts.team, { number: '', award: '' }),
+      this.teamField('team', texts.team, { number: '', award: '', played: undefined }),
       selectField(
         this.bound('number', words.match, {
-          options: [['', texts.choose], ...matches.map(x => [String(x.number), describe(x)])]
+          options: [['', texts.choose], ...matches.map(x => [String(x.number), describe(x)])],
+          change: x => this.setState({ number: x, played: undefined })
         })
       ),
       match &&
@@ -93,6 +95,7 @@ export class AwardForm extends DisciplineForm {
             options: [['', texts.choose], ...Object.entries(winners ?? {}), ['TO_NOBODY', words.nobody]]
           })
         ),
+      playedField(match, played, x => this.setState({ played: x })),
       award !== 'TO_NOBODY' && numberField(this.bound('goals', words.goals, { maxlength: 2, note: words.goalsNote })),
       this.reasonField('result.create')
     );
@@ -113,7 +116,13 @@ export class SuspensionForm extends DisciplineForm {
     const squad = team ? activeSquadOf(team.division.where, team.team) : [];
     const member = squad.find(x => x.player === player);
     const name = member?.name ?? typedName.trim();
-    const body = { player: member?.player ?? '', name, matches: Number(count), reason: this.reason };
+    const body = {
+      player: member?.player ?? '',
+      name,
+      matches: Number(count),
+      reason: this.reason,
+      keep_carried: true
+    };
     return this.form(
       words.submit,
       () => decide(team, 'suspensions', body, words.title),

@@ -89,7 +89,7 @@ const hints = {
   'team.merge': { needs: 'team duplicate' },
   'team.create': { needs: 'name', unasked: 'team squad' },
   'text.strike': { needs: 'text' },
-  'team.fine': { needs: 'amount' },
+  'team.fine': { needs: 'amount', unasked: 'id undoes' },
   'fixture.add': { needs: 'home away' },
   'fixture.update': { unasked: 'home away' },
   'result.create': { unasked: 'home away goals', question: futureResult },
@@ -109,9 +109,9 @@ const hints = {
   },
   'player.suspend': {
     needs: 'team player',
-    unasked: 'name time_zone date already_played played_elsewhere',
+    unasked: 'name time_zone date already_played played_elsewhere carried_from restore_carried keep_carried',
     fromSquad: 'player',
-    adds: (said, { squad }) => ({ name: squad.find(x => x.player === said.player)?.name })
+    adds: (said, { squad }) => ({ name: squad.find(x => x.player === said.player)?.name, keep_carried: true })
   },
   'transfer.in': { needs: newPlayer, unasked: 'from_team' },
   'transfer.out': {

@@ -58,12 +58,14 @@ function detailsOf(entry) {
  * What undoing the entry of a result does to the match's cards. Empty if it has none.
  * @param {Api.HistoryEntry} entry
  */
-async function cardsWarning({ kind, matches: [changed] }) {
+async function cardsWarning({ kind, ruling, matches: [changed] }) {
   if (kind !== 'RESULT_ENTERED' || !changed) return '';
   const where = { league: changed.league, season: current().season };
   const { body } = await ask({ method: 'GET', path: `${leaguePath(where)}desk` });
   const count = body.sheets?.find(x => x.number === changed.after.number)?.cards.length;
-  return count ? texts.cardsOfResult(count) : '';
+  if (!count) return '';
+  // Without a ruling, the server cannot tell which cards came with the result.
+  return (ruling ? texts.cardsOfResult : texts.cardsSetAside)(count);
 }
 
 /** @typedef {{entry: Api.HistoryEntry, context: any[]}} HistoryEntryProperties */

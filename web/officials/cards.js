@@ -1,7 +1,6 @@
 // The yellow and red cards of a match.
 import { action, hint, pair, row, rowList, selectField, textField } from '../components/controls.js';
 import { div, p } from '../components/elements.js';
-import { badge } from '../components/pieces.js';
 import { audienceNote } from '../signed_in/audience.js';
 import { isSamePlayer, longestName, playerNamed, withMinute } from './players.js';
 import { removeButton } from './remove_button.js';
@@ -106,9 +105,14 @@ export function cardFields(teams, draft, change, setAside) {
     row(
       {
         title: withMinute(x.name, x),
-        detail: `${words.kinds[x.kind]} · ${teams.find(y => y.team === x.team)?.name ?? ''}`
+        detail: [
+          words.kinds[x.kind],
+          teams.find(y => y.team === x.team)?.name,
+          isSetAside(x, setAside) && words.setAside
+        ]
+          .filter(Boolean)
+          .join(' · ')
       },
-      isSetAside(x, setAside) && badge(words.setAside),
       removeButton(words.remove(x.name), () => change({ ...draft, cards: cards.filter(y => y !== x) }))
     );
   const playerOptions = [

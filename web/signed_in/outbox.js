@@ -2,6 +2,7 @@
 // has answered, even if the connection is lost or the page is closed. It takes effect once, because
 // every attempt, from any tab, has the same Idempotency-Key.
 import { requestWithCode } from './code_dialog.js';
+import { withoutImpliedField } from './compatibility/unfinished_upgrade.js';
 import { consequenceLines } from './consequences.js';
 import { forget, holder } from '../components/account.js';
 import { connection, redraw } from '../components/data.js';
@@ -270,7 +271,9 @@ export const ask = async question =>
  */
 async function deliver(entry) {
   const token = holder()?.token;
-  const outcome = await requestWithCode(entry);
+  const first = await requestWithCode(entry);
+  const older = withoutImpliedField(entry, first);
+  const outcome = older ? await requestWithCode(older) : first;
   if (!outcome) return false;
   if (outcome.status === 401) {
     // It waits until the same account is signed in again.

@@ -179,6 +179,7 @@ declare namespace Api {
         league: string;
     };
     type Card = {
+        id: number;
         kind: "YELLOW" | "SECOND_YELLOW" | "RED";
         minute: number;
         name: string;
@@ -1053,6 +1054,8 @@ declare namespace Api {
         offence: "CARDS" | "WALKOVER" | "LATE_RESULT";
         other_team: string;
         proposed: boolean;
+        reissued: boolean;
+        ruling: number;
         season: string;
     };
     type FirstAccount = {
@@ -1384,6 +1387,7 @@ declare namespace Api {
         obstacle: string;
         obstacle_phrase: string;
         reason: string;
+        ruling: number;
         state: "IRREVERSIBLE" | "UNDOABLE" | "UNDONE" | "CHANGED_SINCE" | "CLOSED" | "TOO_MANY_MATCHES";
         team: string;
         text: string;
@@ -2024,6 +2028,7 @@ declare namespace Api {
         from_clubs: boolean;
         number: number;
         overruled_cards: Card[];
+        set_aside_cards: Card[];
         text: string;
         unread: boolean;
     };
@@ -2084,17 +2089,28 @@ declare namespace Api {
         document: string;
         due: string;
         entry: number;
+        fine_id: number;
+        follows: number;
         kind: "KIND_UNSPECIFIED" | "FEE" | "FINE" | "PAYMENT" | "REFUND" | "WRITE_OFF" | "EARLIER_FINES" | "CARRIED";
+        partial: boolean;
         parts: MoneyEntry_Part[];
+        reinstates: number;
         reversed_by: number;
         reverses: number;
+        source_entry: number;
         title: string;
+        waived: string | number;
         withdrawn: boolean;
     };
     type MoneyEntry_Part = {
         amount: string | number;
+        charges: MoneyEntry_WrittenOff[];
         name: string;
         team: string;
+    };
+    type MoneyEntry_WrittenOff = {
+        amount: string | number;
+        entry: number;
     };
     type MoneySettings = {
         bank_details: string;
@@ -2198,6 +2214,7 @@ declare namespace Api {
     type PaymentRecord_Item = {
         amount: Money;
         bank_line: string;
+        by_due_date: boolean;
         date: string;
         kind: "KIND_UNSPECIFIED" | "FEE" | "FINE" | "PAYMENT" | "REFUND" | "WRITE_OFF" | "EARLIER_FINES" | "CARRIED";
         team: string;
@@ -2545,6 +2562,7 @@ declare namespace Api {
         home: string;
         league: string;
         number: number;
+        played: boolean;
         reason: string;
         revision: number;
         score: Score;
@@ -2567,6 +2585,7 @@ declare namespace Api {
         away: string;
         confirm: boolean;
         home: string;
+        keep_cards: boolean;
         league: string;
         number: number;
         reason: string;
@@ -2731,6 +2750,8 @@ declare namespace Api {
         import: string;
         rules_after: SeasonRules;
         rules_before: SeasonRules;
+        ruling_after: number;
+        ruling_before: number;
         said_before: Fixture[];
     };
     type SeasonRules = {
@@ -2862,6 +2883,7 @@ declare namespace Api {
     };
     type Suspension = {
         already_played: number[];
+        carried_from: string[];
         date: string;
         league: string;
         left: number;
@@ -2872,7 +2894,9 @@ declare namespace Api {
         played_elsewhere: Suspension_OtherMatch[];
         player: string;
         reason: string;
+        seasons_without_team: number;
         team: string;
+        team_left: boolean;
         this_competition_only: boolean;
     };
     type Suspension_OtherMatch = {
@@ -3595,6 +3619,7 @@ declare namespace Api {
                 mask: string[];
                 revision: number;
                 round: CupRound;
+                ruling: number;
             };
             reply: Cup;
         };
@@ -3926,6 +3951,7 @@ declare namespace Api {
             request: {
                 adjustment: Adjustment;
                 confirm: boolean;
+                import: string;
                 league_name: string;
                 matches: RestoredMatch[];
                 merged_team: string;
@@ -3933,6 +3959,7 @@ declare namespace Api {
                 reopen: boolean;
                 revision: number;
                 rules: SeasonRules;
+                ruling: number;
                 withdrawn_team: string;
             };
             reply: Changes;
@@ -3959,6 +3986,7 @@ declare namespace Api {
                 goals: Goal[];
                 home: string;
                 number: number;
+                played: boolean;
                 reason: string;
                 revision: number;
                 score: Score;
@@ -3975,6 +4003,7 @@ declare namespace Api {
                 away: string;
                 confirm: boolean;
                 home: string;
+                keep_cards: boolean;
                 reason: string;
                 revision: number;
             };
@@ -3987,13 +4016,16 @@ declare namespace Api {
         "POST /v1/leagues/{}/seasons/{}/suspensions": {
             request: {
                 already_played: number[];
+                carried_from: string[];
                 date: string;
+                keep_carried: boolean;
                 matches: number;
                 name: string;
                 number: number;
                 played_elsewhere: Suspension_OtherMatch[];
                 player: string;
                 reason: string;
+                restore_carried: boolean;
                 revision: number;
                 team: string;
                 this_competition_only: boolean;
@@ -4162,8 +4194,10 @@ declare namespace Api {
             request: {
                 amount: Money;
                 cause: FineCause;
+                id: number;
                 reason: string;
                 revision: number;
+                undoes: number;
             };
             reply: Accepted;
         };

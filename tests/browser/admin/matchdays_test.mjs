@@ -190,6 +190,11 @@ test('a whole past date is postponed in one step, and that can be undone', async
   await undo();
   assert.deepEqual(await slots(), before);
   await postponeAll();
+  const [question] = await Promise.all([page.waitForEvent('dialog'), tap('Undo', page.locator('.entry'))]);
+  assert.match(question.message(), /^4 matches were changed together/u);
+  await page.waitForSelector('text=The change was undone.');
+  assert.deepEqual(await slots(), before);
+  await postponeAll();
   const postponed = (await everyMatch()).filter(x => x.state === 'POSTPONED');
   assert.deepEqual(
     postponed.map(x => [x.postponed_from, x.reason]),
@@ -330,6 +335,17 @@ test('selected matches are voided, and one is deleted', async () => {
   await tap('Delete');
   await page.waitForSelector('text=Old Boys v Eastfield United was deleted.');
   assert.equal((await stored(two)).length, 11);
+});
+
+test('Undo after adding a match undoes its History entry', async () => {
+  await open('schedule');
+  await tap('Add match');
+  await page.selectOption('select[name=home]', 'park-rangers');
+  await page.selectOption('select[name=away]', 'red-lion');
+  await tap('Add match');
+  await undo();
+  const { entries } = await ask('GET', pyramid + '/seasons/now/history?kinds=MATCH_ADDED');
+  assert.equal(entries.find(x => !x.undoes).state, 'UNDONE');
 });
 
 test('an official with teams in two divisions switches between them', async () => {

@@ -113,6 +113,8 @@ test('an overturned tie keeps the later result, and the pages show the ruling an
   await taps.tap('Overturn result');
   await taps.choose('award', 'Elmstead');
   await taps.choose('later-result', 'Keep that result');
+  await sees(page, 'and makes its players cup-tied');
+  await taps.choose('played', 'Yes, it was played');
   await checkPage(page, 'cup-ruling', { whole: true });
   await taps.tap('Award match');
   await page

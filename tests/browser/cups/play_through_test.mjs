@@ -257,6 +257,7 @@ test('a result is overturned after the next round was played, once the consequen
   await row.locator('.more-button').click();
   await tap('Overturn result', row);
   await row.getByLabel('Awarded to').selectOption({ label: overturned.away.name });
+  await row.getByLabel('Was the match played?').selectOption('true');
   await tap('Award match', row);
   const consequences = await row.locator('.consequences').innerText();
   for (const side of [cancelled.home, cancelled.away])

@@ -296,7 +296,7 @@ describe('cups', () => {
     const [semi] = cup.list.fixtures;
     const page = await matchPage(cup, semi);
     await press(page, 'Overturn result');
-    await fill(page, { 'Awarded to': nameIn(cup, semi.away) });
+    await fill(page, { 'Awarded to': nameIn(cup, semi.away), 'Was the match played?': 'Yes, it was played' });
     await press(page, 'Award match', 'Confirm change');
     await cupNamed('Senior Cup', x => finalists(x).includes(semi.away));
     await open(page, 'History');

@@ -183,3 +183,17 @@ test("a player over a cup's limit is a task until the secretary grants a dispens
   await page.getByText('ineligible player').waitFor({ state: 'detached' });
   assert.deepEqual(browser.watched.complaints, []);
 });
+
+test('awarding a match for an ineligible player asks whether it was played', async () => {
+  const x = await (await new OfficialsLeague(server, 'award').create()).withCup();
+  const players = [await x.addPlayer('ash', 'Olly', '2011-03-02')];
+  await x.setRules(x.cup, { line_ups: true, age_limits: { under: 12 } });
+  await x.op('POST', x.path(x.cup, '/line-ups'), { number: 1, team: 'ash', players });
+  await x.op('POST', x.path(x.cup, '/results'), { number: 1, score: { home: 1, away: 0 } });
+  const page = await open('op', x.cup, 'weekend?match=1');
+  await page.getByRole('button', { name: /^Awarded to/u }).click();
+  await page.getByLabel('Was the match played?').selectOption('true');
+  await checkPage(page, 'line-up-award');
+  const [request] = await Promise.all([page.waitForRequest('**/results'), press(page, 'Award match')]);
+  assert.equal(request.postDataJSON().played, true);
+});

@@ -343,6 +343,26 @@ test('a club adds scorers and cards afterwards, and a refused report keeps its i
   await becomes(() => x.scorers(u12, 1), []);
 });
 
+test('a club that adds a card keeps those that were set aside with the result', async () => {
+  const x = await newLeague();
+  const u12 = x.division(1);
+  const jo = await x.account('jo', 'TEAM_OWNER', ['ash-u12']);
+  const score = { home: 0, away: 0 };
+  await x.setRules(u12, { cards: true });
+  await x.op('POST', x.path(u12, 'results'), { number: 1, score });
+  const cards = [{ team: 'ash-u12', player: 'ash-u12.2', name: 'Bea Ash', kind: 'RED' }];
+  await x.op('POST', x.path(u12, 'reports'), { number: 1, team: 'ash-u12', score, cards });
+  await x.op('DELETE', x.path(u12, 'results/1'), {});
+  const page = await x.phone(browser, jo, x.page(u12, 'club/ash-u12'));
+  const card = page.getByRole('region', { name: 'Ash U12 v Elm U12' });
+  await card.getByText('Cards that do not count until the match has a result: Bea Ash (Red)').waitFor();
+  await card.getByText('Your players’ cards (1)').click();
+  await card.locator('select[name=player]').selectOption({ label: 'Eve Ash' });
+  await checkPage(page, 'due-set-aside-phone', { whole: true });
+  await button(card, 'Report 0–0').click();
+  await becomes(async () => (await x.desk(u12)).sheets[0].cards.map(y => y.name), ['Bea Ash', 'Eve Ash']);
+});
+
 for (const place of ['due', 'referee'])
   test(`a referee's unsent report stays when the result arrives and moves its card: ${place}`, async () => {
     const x = await newLeague();
