@@ -105,7 +105,7 @@ test('an undo refunds the fee, and only the ledgers and their totals show it', a
   const fee = { currency: 'GBP', minor_units: 700 };
   for (const team of ['ash', 'birch'])
     await x.op('POST', `${x.teamPath(team)}/fines`, { amount: { ...fee, minor_units: -1000 }, reason: 'Refund' });
-  const withoutLedgers = async () => (await x.reads()).map(({ ledger, totals, ...rest }) => rest);
+  const withoutLedgers = async () => (await x.reads()).map(read => ({ ...read, ledger: [], totals: [] }));
   const earlier = await withoutLedgers();
   await x.undo(await x.op('POST', `${x.teamPath('ash')}/transfers/out`, { player: 'ash.1', to_team: 'birch', fee }));
   assert.deepEqual(await withoutLedgers(), earlier);
