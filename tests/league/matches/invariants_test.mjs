@@ -21,10 +21,20 @@ async function outcomeOf(request) {
 }
 
 const matchOf = async (league, key, number) => (await league.matches(key)).find(x => x.number === number);
-const sendUndo = (league, { undo }) => league.ask(undo.method, undo.path, JSON.parse(undo.body));
+const sendUndo = (league, { undo }) =>
+  league.ask(undo.method, undo.path, undo.body ? JSON.parse(undo.body) : undefined);
 const undoMatch = (league, key, number) => league.ask('POST', league.path(key, '/undo'), { number });
 const move = (league, key, number, change) => league.ask('PATCH', league.path(key, `/fixtures/${number}`), change);
 const changeAll = (league, key, matches) => league.ask('POST', league.path(key, '/fixtures/changes'), { matches });
+
+async function importFile(league, key, body, query = '') {
+  const reply = await fetch(`${front.base}/v1/imports?into=${league.key}.${key}&season=${season}&file=a.csv${query}`, {
+    method: 'POST',
+    headers: { authorization: `Bearer ${server.tokens.op}`, 'content-type': 'text/csv' },
+    body
+  });
+  assert.ok(reply.ok, await reply.text());
+}
 
 /** Restores a match as it is now, apart from `change`. */
 async function restore(league, key, number, change) {
@@ -37,8 +47,7 @@ async function assertBarred(league, entry, code) {
   const { entries } = await league.send('GET', `${league.year}/history?kinds=${entry.kind}&limit=50`);
   const { state, obstacle_phrase } = entries.find(x => x.id === entry.id);
   assert.deepEqual([state, JSON.parse(obstacle_phrase || '{}').code], ['CLOSED', code]);
-  const body = JSON.parse(entry.undo.body);
-  assert.equal(await outcomeOf(league.ask(entry.undo.method, entry.undo.path, body)), `409 ${code}`);
+  assert.equal(await outcomeOf(sendUndo(league, entry)), `409 ${code}`);
 }
 
 /** A cup of four teams, whose semi-finals start on 2 and continue on 9 October. */
@@ -147,12 +156,8 @@ describe("the order of a tie's legs", () => {
     const league = await createCup('TWO_LEGS');
     const [first, second] = await legsOf(league);
     const { home, away } = await matchOf(league, cup, first);
-    const reply = await fetch(`${front.base}/v1/imports?into=${league.key}.${cup}&season=${season}&file=a.csv&kind=cup`, {
-      method: 'POST',
-      headers: { authorization: `Bearer ${server.tokens.op}`, 'content-type': 'text/csv' },
-      body: `round,date,home,away,score\n"Semi-finals, first leg",2024-10-16,${nameOf(home)},${nameOf(away)},2-1\n`
-    });
-    assert.ok(reply.ok, await reply.text());
+    const row = `"Semi-finals, first leg",2024-10-16,${nameOf(home)},${nameOf(away)},2-1`;
+    await importFile(league, cup, `round,date,home,away,score\n${row}\n`, '&kind=cup');
     const { date, score } = await matchOf(league, cup, first);
     assert.deepEqual([date, score?.home], ['2024-10-16', 2]);
     assert.equal((await move(league, cup, second, { time: '15:00', ground: 'Town Park' })).status, 200);
@@ -216,6 +221,28 @@ describe('barriers', () => {
     assert.equal(JSON.parse((await league.entry('TEAM_WITHDRAWN')).obstacle_phrase).code, splitBarrier);
     const undo = league.ask('POST', league.path(1, '/undo'), { team: 'elm' });
     assert.equal(await outcomeOf(undo), '404 season.nothing-to-undo-since-split');
+  });
+
+  test('an import that caused the split is undone with it, and an earlier import is refused', async () => {
+    const importResults = async (league, count) => {
+      const rows = (await league.matches(1))
+        .slice(0, count)
+        .map(x => `${x.date},${nameOf(x.home)},${nameOf(x.away)},1-0`);
+      await importFile(league, 1, ['date,home,away,score', ...rows].join('\n'));
+    };
+    const [whole, part] = [await createSplit(), await createSplit()];
+    await importResults(whole, 6);
+    await awaitSplit(whole);
+    await whole.undo('FILE_IMPORTED');
+    const { rules, fixtures } = await whole.send('GET', whole.path(1, '/fixtures'));
+    assert.deepEqual([rules.groups, fixtures.map(x => x.state)], [[], Array(6).fill('SCHEDULED')]);
+
+    await importResults(part, 5);
+    const entry = await part.entry('FILE_IMPORTED');
+    await part.playOut(1);
+    await awaitSplit(part);
+    const refused = await sendUndo(part, entry);
+    assert.deepEqual([refused.status, /has split/u.test(refused.text)], [409, true]);
   });
 
   test('History names the split that prevents the undo of a rule change', async () => {
@@ -333,7 +360,9 @@ describe('undoing a rollover', () => {
   }
 
   test('keeps the places of a division that has become too small to fill them', async () => {
-    const league = await create(['ash birch cedar', 'elm fir gorse ivy'], { promotion: { up: 1, play_offs: 2, down: 1 } });
+    const league = await create(['ash birch cedar', 'elm fir gorse ivy'], {
+      promotion: { up: 1, play_offs: 2, down: 1 }
+    });
     for (const team of ['gorse', 'ivy']) await league.withdraw(2, team);
     const placements = ['Oak', 'Pine'].map(name => ({ name, to_league: `${league.key}.2` }));
     const { rules, expected } = await rollOverAndUndo(league, placements);
