@@ -79,9 +79,12 @@ export class Coverage {
   commands = new Tries();
   checked = new Map();
   known = new Map();
+  /** How often each action was undone at once. */
+  undone = new Map();
 
   addAction = (name, isAccepted) => this.actions.add(name, isAccepted);
   addCommand = (action, { request, ok }) => this.commands.add(`${commandOf(request)} in "${action}"`, ok);
+  addUndo = action => count(this.undone, action);
   addKnownFailure = name => count(this.known, name);
 
   addCheck(name) {
@@ -113,6 +116,7 @@ export class Coverage {
     return [
       ...section('Accepted actions', this.actions, shown),
       ...section('Accepted commands', this.commands, shown),
+      ...section('Undone actions', this.undone),
       ...section('Checked invariants', this.checked)
     ];
   }

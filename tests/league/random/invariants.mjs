@@ -103,10 +103,14 @@ const standing = {
 
 const noServerErrors = invariant('no response is a server error');
 
+export function checkForErrors(league) {
+  league.expect(noServerErrors, league.client.serverErrors.splice(0));
+}
+
 export async function checkInvariants(league) {
   for (const [name, findProblems] of Object.entries(standing)) await league.check(name, () => findProblems(league));
   await checkMoney(league);
   await checkEntries(league);
   await checkLiveScores(league);
-  league.expect(noServerErrors, league.client.serverErrors.splice(0));
+  checkForErrors(league);
 }

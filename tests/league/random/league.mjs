@@ -1,7 +1,7 @@
 // The league under test, as its secretary sees it: what the server shows now, and ways to change and check it.
 import { Client, secretary } from './client.mjs';
 import { Faults, invariant, knownFailureOf } from './findings.mjs';
-import { cached, differences, indexed, only, unless } from './model/values.mjs';
+import { cached, differences, indexed, omitting, only, unless } from './model/values.mjs';
 import { Random } from './random.mjs';
 import { addedReads, readListeners } from './reads.mjs';
 
@@ -20,13 +20,13 @@ const retryPausesMs = [50, 500, 2500];
 /** Only a fault makes a flow take about this long. */
 const maxFlowMs = 30000;
 
-const withoutRemovedMatches = cached(x => ({ ...x, fixtures: (x.fixtures ?? []).filter(y => y.state !== 'REMOVED') }));
+const withRemovedApart = cached(({ fixtures = [], ...list }) => ({
+  ...list,
+  fixtures: fixtures.filter(x => x.state !== 'REMOVED'),
+  removed: fixtures.filter(x => x.state === 'REMOVED')
+}));
 
-const withoutLedger = cached(answer => {
-  const team = { ...answer, squad: [...answer.squad].sort((a, b) => a.shirt_number - b.shirt_number) };
-  for (const field of ['balances', 'ledger', 'totals']) delete team[field];
-  return team;
-});
+const withoutLedger = cached(team => omitting(team, ['balances', 'ledger', 'totals']));
 
 export class League {
   faults = new Faults();
@@ -41,16 +41,24 @@ export class League {
   fewestMeetings = new Map();
   /** The fees, payments and refunds so far, each as a team and the amount that it adds to its debt. */
   booked = [];
-  /** The balances of the teams' ledgers, in the same form. They are not in `now`, because an undo leaves them. */
+  /** The balances of the teams' ledgers, in the same form. */
   ledgers = [];
+  /** Each team's latest ledger entries. They are not in `now`, because an undo adds to them. */
+  ledgerEntries = {};
   /** All reads, as they were after the last command. */
   now = {};
+  /** If true, commands are followed by reads of the matches, desks and accounts, and the rest of `now` goes stale. */
+  readsInPart = false;
+  /** Whether the last read was such a one. */
+  isPartial = false;
   /** The last season as it ended, and the manual placings, while the start of this one can be undone. */
   rollover;
   /** What the action files and their models remember, each under its own name. */
   records = {};
   step = 0;
   action = 'set-up';
+  /** An action calls this after commands that only prepare it, so that its undo is not expected to reverse them. */
+  prepared = async () => {};
 
   /** @param {import('./findings.mjs').Coverage} coverage */
   constructor(seed, server, coverage) {
@@ -115,10 +123,10 @@ export class League {
     return `${word} ${letters[0].toUpperCase()}${letters.slice(1)}${100 + this.random.below(900)}`;
   }
 
-  async readCompetition(key) {
-    const parts = ['fixtures', 'table', 'stats', 'desk'].map(x => this.client.get(this.path(key, `/${x}`)));
-    const [list, table, stats, desk] = await Promise.all(parts);
-    return { fixtures: withoutRemovedMatches(list), table, stats, desk };
+  async readCompetition(key, parts = ['fixtures', 'table', 'stats', 'desk']) {
+    const read = async part => [part, await this.client.get(this.path(key, `/${part}`))];
+    const reads = Object.fromEntries(await Promise.all(parts.map(read)));
+    return { ...reads, fixtures: withRemovedApart(reads.fixtures) };
   }
 
   async #readTeams(key) {
@@ -137,28 +145,40 @@ export class League {
     this.expect(flowsFinish, flows.map(JSON.stringify));
   }
 
-  /** Waits for the effects of all commands, and reads everything into `now`. */
-  async read() {
-    await this.settle();
-    const [whole, bracket, competitions, teams, added] = await Promise.all([
+  async #readMatches() {
+    const read = async key => [key, { ...this.now[key], ...(await this.readCompetition(key, ['fixtures', 'desk'])) }];
+    return { ...this.now, ...Object.fromEntries(await Promise.all(this.competitions.map(read))) };
+  }
+
+  async #readLeague() {
+    const [whole, competitions, teams] = await Promise.all([
       this.client.must('GET', this.seasonPath()),
-      this.client.get(this.path(cup, '/cup')),
       Promise.all(this.competitions.map(async key => [key, await this.readCompetition(key)])),
-      Promise.all(this.divisions.map(key => this.#readTeams(key))),
-      Promise.all([...addedReads].map(async ([name, read]) => [name, await read(this)]))
+      Promise.all(this.divisions.map(key => this.#readTeams(key)))
     ]);
     this.ledgers = teams.flat().flatMap(({ team, balances }) => balances.map(x => ({ team, amount: x.minor_units })));
-    const before = this.now;
-    this.now = {
+    this.ledgerEntries = indexed(teams.flat(), 'team', x => x.ledger);
+    return {
       ...only(whole, ['clubs', 'grounds', 'calendar', 'clashes']),
       ...Object.fromEntries(competitions),
-      ...Object.fromEntries(added),
-      cup: bracket,
       settings: whole.league.settings,
       paths: whole.league.divisions.flatMap(x => (x.promotion ? [{ from: x.league, ...x.promotion }] : [])),
       lists: Object.fromEntries(this.divisions.map((key, i) => [key, teams[i].map(x => x.team)])),
       teams: indexed(teams.flat(), 'team', withoutLedger)
     };
+  }
+
+  /** Waits for the effects of all commands, and reads everything into `now`, or only part of it if `isPartial`. */
+  async read(isPartial = this.readsInPart) {
+    await this.settle();
+    const [most, bracket, added] = await Promise.all([
+      isPartial ? this.#readMatches() : this.#readLeague(),
+      this.client.get(this.path(cup, '/cup')),
+      Promise.all([...addedReads].map(async ([name, read]) => [name, await read(this)]))
+    ]);
+    const before = this.now;
+    this.now = { ...most, ...Object.fromEntries(added), cup: bracket };
+    this.isPartial = isPartial;
     for (const listener of readListeners) await listener(this, before);
   }
 
@@ -182,7 +202,7 @@ export class League {
     for (const ms of retryPausesMs) {
       if (problems.every(x => knownFailureOf(name, x, this)) || this.faults.has(name)) break;
       await this.server.pause(ms);
-      await this.read();
+      await this.read(false);
       problems = await findProblems();
     }
     this.expect(name, problems);
@@ -209,8 +229,12 @@ export class League {
   /** Sends a command that the server has no reason to refuse. */
   async sendValid(...command) {
     const reply = await this.send(...command);
-    this.expect(isAccepted, unless(reply.ok, reply.line.replace(/^(.{200}).*( -> )/s, '$1$2')));
+    this.expectAccepted(reply);
     return reply;
+  }
+
+  expectAccepted(reply) {
+    this.expect(isAccepted, unless(reply.ok, reply.line.replace(/^(.{200}).*( -> )/s, '$1$2')));
   }
 
   /** Sends a command that the server must refuse. */

@@ -33,7 +33,7 @@ const tasks = ['restart', 'crash', 'have an outage', 'compact', 'back up and res
 /** One seed in so many goes on into a third season. */
 const epilogueInterval = 4;
 
-const weighted = weights => Object.entries(weights).flatMap(([name, weight]) => Array(weight).fill(name));
+export const weighted = weights => Object.entries(weights).flatMap(([name, weight]) => Array(weight).fill(name));
 const weightsOf = fits =>
   Object.fromEntries(Object.entries(actions).map(([name, x]) => [name, fits(x) ? x.weight : 0]));
 

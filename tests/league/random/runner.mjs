@@ -2,15 +2,16 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { actions } from './actions/all.mjs';
-import { entriesSince, undoAtOnce } from './actions/history.mjs';
+import { entriesSince, readRestorable, undoAtOnce } from './actions/history.mjs';
 import { Coverage, invariant } from './findings.mjs';
-import { checkInvariants } from './invariants.mjs';
+import { checkForErrors, checkInvariants } from './invariants.mjs';
 import { League } from './league.mjs';
 import { Plan } from './plan.mjs';
 import { NothingToChoose, Random } from './random.mjs';
 import { Servers } from './servers.mjs';
 import { setUp } from './set_up.mjs';
 import { asTest, shrink } from './shrinker.mjs';
+import { UndoPlan } from './undo_plan.mjs';
 
 const runsToEnd = invariant('the run reaches its end');
 
@@ -47,11 +48,11 @@ export class Run {
   /** Where each of them starts in the client's log. */
   #logStarts = [];
   #readsBefore;
-  /** The newest entries of the history, and the reads that go with them. */
-  #history;
+  /** What an undo of the step must restore, with the newest entries of the history at that time. */
+  #beforeChange;
 
-  constructor({ seed, layout, server }, coverage, running = new Servers(server, seed)) {
-    this.setting = { seed, layout, server };
+  constructor({ seed, layout, server, undoOnly }, coverage, running = new Servers(server, seed)) {
+    this.setting = { seed, layout, server, ...(undoOnly && { undoOnly }) };
     this.league = new League(seed, running, coverage);
   }
 
@@ -90,9 +91,15 @@ export class Run {
 
   async #runAction(undo) {
     const { league } = this;
-    // Steps that find nothing to act on leave the reads as they are, and so share one read of the history.
-    if (undo && this.#history?.now !== league.now)
-      this.#history = { now: league.now, entries: await league.history(10) };
+    league.prepared = async () => {
+      if (undo && league.isPartial) await league.read(false);
+      // Steps that find nothing to act on leave the reads as they are, and so share them.
+      if (!undo || this.#beforeChange?.now === league.now) return;
+      const [entries, reads] = await Promise.all([league.history(10), readRestorable(league)]);
+      this.#beforeChange = { now: league.now, entries, reads };
+    };
+    league.readsInPart = Boolean(this.setting.undoOnly);
+    await league.prepared();
     try {
       const isAccepted = await actions[league.action].run(league);
       league.coverage.addAction(league.action, isAccepted);
@@ -104,17 +111,21 @@ export class Run {
   }
 
   async #check(name) {
-    await checkInvariants(this.league);
+    await (this.setting.undoOnly ? checkForErrors : checkInvariants)(this.league);
     this.league.countCommands(name);
   }
 
   async #undo(step) {
     const { league } = this;
-    const entries = await entriesSince(league, this.#history.entries);
-    if (entries.length !== 1) return;
+    const entries = await entriesSince(league, this.#beforeChange.entries);
+    // An import lists its results too, and is undone as a whole.
+    const entry = entries.length === 1 ? entries[0] : entries.find(x => x.kind === 'FILE_IMPORTED');
+    if (!entry) return;
     step.undo = true;
     league.action = `undo of: ${step.action}`;
-    await undoAtOnce(league, entries[0], this.#readsBefore, actions[step.action].undoLeaves);
+    league.readsInPart = false;
+    await undoAtOnce(league, entry, this.#beforeChange.reads);
+    league.coverage.addUndo(step.action);
     await this.#check('undo at once');
   }
 
@@ -194,12 +205,22 @@ export function playSeed(seed, { steps, coverage = new Coverage(), logFolder, se
 }
 
 /**
+ * Plays a short seed that is dense in actions and their undos, and leaves out the invariants that always hold.
+ * @param {number} seed
+ * @param {Options & {steps?: number}} options
+ */
+export function playUndoSeed(seed, { steps = 12, coverage = new Coverage(), logFolder }) {
+  const run = new Run({ seed, layout: 'small', server: 'front', undoOnly: true }, coverage);
+  return run.play(() => new UndoPlan(run).play(steps), logFolder);
+}
+
+/**
  * Shrinks a broken seed, and describes it.
  * @param {Outcome} failure
  */
 export async function explain(failure) {
   const { seed, steps } = failure.played;
-  const shrunk = await shrink(failure, playCase, { simplest });
+  const shrunk = await shrink(failure, playCase, { simplest: failure.played.undoOnly ? {} : simplest });
   return [
     `Seed ${seed} is broken:`,
     failure.report,

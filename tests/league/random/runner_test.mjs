@@ -53,7 +53,7 @@ test('a failure shrinks to its cause, on a single server', simulated, async t =>
   );
 });
 
-test('the faults in the accounts and in carried suspensions are found', simulated, async () => {
+test('the known faults in the accounts are found, and no others', simulated, async () => {
   const names = ['apply to enter the league', 'approve an application', 'charge all teams'];
   names.push('play all remaining matches', 'start the next season', "change last season's red cards");
   const wanted = caseOf([...names, ...Object.keys(linkedEntries)]);
@@ -63,13 +63,7 @@ test('the faults in the accounts and in carried suspensions are found', simulate
   // When one of them is fixed, remove it here and from known_failures.mjs.
   assert.deepEqual(
     [...coverage.known.keys()],
-    [
-      "all teams include next season's",
-      "the new season ignores a change to last season's cards",
-      'a write-off outlives its charge if the team owes more',
-      'undoing a waived fine cancels an equal one',
-      "a club keeps the advance payment of a leaving team's fee"
-    ]
+    ["all teams include next season's", "a club keeps the advance payment of a leaving team's fee"]
   );
 });
 

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { isSanitized } from '../../support/build_settings.mjs';
 import { actions } from './actions/all.mjs';
 import { Coverage } from './findings.mjs';
-import { explain, playSeed } from './runner.mjs';
+import { explain, playSeed, playUndoSeed } from './runner.mjs';
 import { playTwins, twinProperties } from './twins.mjs';
 
 /** The options of a test that needs the simulator. */
@@ -13,6 +13,7 @@ export const simulated = { skip: isSanitized && 'the simulator does not run unde
 const seedsInPart = 34;
 const steps = 100;
 const twinSteps = 50;
+const undoSeedsInPart = 3;
 
 /** @returns {Promise<Map<string, string>>} For each test's name, what is broken. */
 async function playPart(part, seeds, coverage) {
@@ -34,6 +35,8 @@ async function playPart(part, seeds, coverage) {
     const { report } = await playTwins(property, part, { steps: twinSteps, coverage });
     reports.set(`seed ${part} and its twin agree (${property})`, report);
   }
+  for (const seed of seeds.slice(0, undoSeedsInPart))
+    reports.set(`seed ${seed} undoes its actions`, (await playUndoSeed(seed, { coverage })).report);
   return reports;
 }
 

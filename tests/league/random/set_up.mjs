@@ -29,6 +29,7 @@ export function saveCalendar({ client, year, season }, path = leaguePath) {
 
 function divisionsOf({ divisions: keys, random }, layout) {
   const [top, second, third] = keys.map((league, i) => ({ league, name: `Division ${i + 1}`, tier: i + 1 }));
+  if (layout === 'small') return [top, { ...second, promotion: { league: top.league, up: 1, down: 1 } }];
   if (layout === 'parallel') {
     const promotion = { league: top.league, up: random.below(2), shared_play_off: 1 + random.below(2) };
     const relegated_total = 1 + 2 * promotion.up;
@@ -86,12 +87,13 @@ async function suspendPlayers(league) {
 }
 
 /**
- * @param {'ladder' | 'joined' | 'parallel'} layout The lowest division is the third tier, or starts as a separate
- *   league, or shares the second tier and a play-off with the other one.
+ * @param {'ladder' | 'joined' | 'parallel' | 'small'} layout The lowest division is the third tier, or starts as a
+ *   separate league, or shares the second tier and a play-off with the other one, or is left out.
  */
 export async function setUp(league, layout) {
   await createSecretary(league);
   league.divisions = ['vale.1', 'vale.2', layout === 'joined' ? joinedDivision : 'vale.3'];
+  if (layout === 'small') league.divisions.pop();
   const divisions = divisionsOf(league, layout);
   const settings = { name: 'Vale League', separate_club_teams: league.random.chance(0.5) };
   await createLeague(league, 'vale', settings, layout === 'joined' ? divisions.slice(0, 2) : divisions);

@@ -7,7 +7,7 @@
  * @property {string[]} [picks] The teams, matches and other items that it picks, if they exist.
  * @property {boolean} [undo] It is undone at once.
  *
- * @typedef {{seed: number, layout: string, server: string, steps: Step[]}} Case
+ * @typedef {{seed: number, layout: string, server: string, undoOnly?: boolean, steps: Step[]}} Case
  *
  * @typedef {object} Outcome
  * @property {Case} played The case, with only the steps that did something, up to the first that broke an invariant.

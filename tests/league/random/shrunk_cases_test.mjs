@@ -84,4 +84,45 @@ describe('shrunk cases', simulated, () => {
         { number: 19, action: 'correct a result', picks: ['vale.101', 'elm larch 2'], undo: true }
       ]
     }));
+
+  test('decision.undo of a walkover makes its match postponed again', () =>
+    holds({
+      seed: 11,
+      layout: 'small',
+      server: 'front',
+      steps: [
+        // PATCH /v1/leagues/vale.1/seasons/2026-27/fixtures/5 {"postponed":true} as vale/secretary-1 -> 200
+        { number: 2, action: 'postpone a match', picks: ['vale.1', 'birch damson 0'] },
+        // POST /v1/leagues/vale.1/seasons/2026-27/results {"number":5,"score":{"award":"TO_AWAY","away":3}} -> 202
+        // POST /v1/leagues/vale.1/seasons/2026-27/undo {"number":5} -> 200
+        { number: 4, action: 'award a match', picks: ['vale.1', 'birch damson 0', '3 #2'], undo: true }
+      ]
+    }));
+
+  test('decision.undo of a correction restores the goalscorers', () =>
+    holds({
+      seed: 2,
+      layout: 'small',
+      server: 'front',
+      steps: [
+        // POST /v1/leagues/vale.1/seasons/2026-27/results {"number":6,"date":"","score":{"home":2,"away":3},"goal… -> 202
+        { number: 1, action: 'enter a result', picks: ['vale.1', 'birch cedar 0'] },
+        // PUT /v1/leagues/vale.1/seasons/2026-27/results {"number":6,"date":"","score":{"home":1,"away":3},"goals… -> 202
+        // POST /v1/leagues/vale.1/seasons/2026-27/undo {"number":6} -> 200
+        { number: 6, action: 'correct a result', picks: ['vale.1', 'birch cedar 0'], undo: true }
+      ]
+    }));
+
+  test('nobody is fined if a report counts before the deadline, and the server wakes after both', () =>
+    holds({
+      seed: 111,
+      layout: 'small',
+      server: 'front',
+      steps: [
+        { number: 9, action: 'wait for the next match day', picks: ['2027-01-16'] },
+        // POST /v1/leagues/vale.1/seasons/2026-27/reports {"team":"ash","number":8,"score":{"home":3,"away":3},"c… -> 200
+        { number: 13, action: 'report a score', picks: ['vale.1', 'cedar ash 0', 'ash'] },
+        { number: 15, action: 'wait for the next match day', picks: ['2027-02-06'] }
+      ]
+    }));
 });

@@ -1,8 +1,7 @@
 // Properties that compare two leagues. The second plays the steps of the first, with a difference that must not matter.
 import { enterSeason, outcomeOf } from './actions/detours.mjs';
-import { traces } from './actions/history.mjs';
 import { invariant } from './findings.mjs';
-import { debtsOf, restorable } from './model/undo.mjs';
+import { counters, debtsOf, restorable } from './model/undo.mjs';
 import { differences, listDifferences } from './model/values.mjs';
 import { Plan } from './plan.mjs';
 import { Random } from './random.mjs';
@@ -13,16 +12,7 @@ const loadedContinues = invariant('a twin that is downloaded and loaded continue
 const undoLeavesNoTrace = invariant('a twin that never had an undone action continues the same');
 
 /** The twins' clocks differ by some seconds, and the IDs of applications and transfers are random. */
-const accidents = [
-  'application',
-  'transfer',
-  'reported_ms',
-  'enough_ms',
-  'until_ms',
-  'confirmed_ms',
-  'expires_ms',
-  'deadline_ms'
-];
+const accidents = ['application', 'transfer', 'reported_ms', 'enough_ms', 'until_ms', 'confirmed_ms', 'expires_ms'];
 
 /** Remembers the reads around each step. */
 class RecordedRun extends Run {
@@ -38,8 +28,8 @@ class RecordedRun extends Run {
     if (this.excluded.includes(step.action)) return undefined;
     const before = this.league.now;
     const isAccepted = await super.step(step, prefers);
-    const { now: after, competitions, records } = this.league;
-    this.reads.set(step.number, { before, after, between: records.undo?.between, competitions });
+    const { now: after, competitions } = this.league;
+    this.reads.set(step.number, { before, after, competitions });
     return isAccepted;
   }
 }
@@ -104,15 +94,15 @@ function checkLoading(setting, { coverage, steps }) {
   );
 }
 
-const visibleDifferences = (a, b, competitions) =>
-  differences(restorable(a, competitions), restorable(b, competitions), [...traces, ...accidents]);
-
-/** Whether nothing shows that an action was done and undone. An added match uses up its number, even if it is removed. */
-function seemsTraceless({ before, between, after, competitions }) {
-  const numbers = (now, key) => now[key].fixtures.fixtures.map(x => x.number);
-  const addsMatch = key => numbers(between, key).some(x => !numbers(before, key).includes(x));
-  return !competitions.some(addsMatch) && visibleDifferences(before, after, competitions).length === 0;
+/** An undone action uses up the numbers of its proposed fines and the IDs of its cards, so later ones differ. */
+function visibleDifferences(a, b, competitions) {
+  const comparable = now => ({ ...restorable(now, competitions), money: debtsOf(now.money), live: now.live });
+  return differences(comparable(a), comparable(b), [...counters, ...accidents, 'id']);
 }
+
+/** Whether nothing shows that an action was done and undone. A match that it added stays listed as removed. */
+const seemsTraceless = ({ before, after, competitions }) =>
+  visibleDifferences(before, after, competitions).length === 0;
 
 function checkUndoing(setting, { coverage, steps }) {
   // These choose from the history, which lists the undone actions.

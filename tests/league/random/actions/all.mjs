@@ -31,7 +31,6 @@ import { actions as time } from './time.mjs';
  * @property {boolean} [afterSeason] It is also chosen after the last result.
  * @property {boolean} [isCompound] Undoing its last entry in the history would not restore the league.
  * @property {boolean} [isOperation] It is a fault or an operator's task, and does not count as a step of the league.
- * @property {string[]} [undoLeaves] Fields that may still differ after it has been undone.
  */
 
 /** @type {Record<string, Action>} */

@@ -1,10 +1,11 @@
 // What clubs do with their own accounts: reports, confirmations, line-ups and requests to rearrange.
-import { anyDate, anyMatch, anyScore, namedPlayers, scheduledMatch } from '../choices.mjs';
+import { anyCards, anyDate, anyMatch, anyScore, namedPlayers, scheduledMatch } from '../choices.mjs';
 import { invariant } from '../findings.mjs';
 import { cup } from '../league.mjs';
 import { teamsOf } from '../model/matches.mjs';
 import { differences, only, unless } from '../model/values.mjs';
 import { changeMatch, doesWhatItSays } from './matches.mjs';
+import { fineBookOf } from './money.mjs';
 import { officialOf, sendAs } from './roles.mjs';
 
 const oneReportWaits = invariant("one club's report is not a result");
@@ -16,7 +17,12 @@ const sendFor = (league, team, key, rest, body) =>
   sendAs(league, officialOf(league, team), 'POST', league.path(key, rest), { team, ...body });
 
 const reportsOn = (league, { key, match }) => league.now[key].desk.reports.find(x => x.number === match.number);
+const noteReport = (league, { key, match }, team) =>
+  fineBookOf(league).noteReports(key, league.season, match.number, [team]);
 const allMatches = league => league.competitions.map(league.matches);
+
+const anyOwnCards = (league, match, team) =>
+  league.random.chance(0.3) ? anyCards(league, match).filter(x => x.team === team) : [];
 
 async function report(league) {
   const chosen = scheduledMatch(
@@ -24,8 +30,10 @@ async function report(league) {
     (match, key) => match.date <= league.today && !reportsOn(league, { key, match })
   );
   const [{ key, match }, before] = [chosen, allMatches(league)];
-  const body = { number: match.number, score: anyScore(league) };
-  if (!(await sendFor(league, league.random.pick(teamsOf(match)), key, '/reports', body)).ok) return false;
+  const team = league.random.pick(teamsOf(match));
+  const body = { number: match.number, score: anyScore(league), cards: anyOwnCards(league, match, team) };
+  if (!(await sendFor(league, team, key, '/reports', body)).ok) return false;
+  noteReport(league, chosen, team);
   await league.check(oneReportWaits, () => [
     ...differences(before, allMatches(league)),
     ...differences('ONE_REPORT', reportsOn(league, chosen)?.state)
@@ -37,6 +45,7 @@ async function report(league) {
 async function awaitingReport(league) {
   if (!league.divisions.some(key => league.now[key].desk.reports.some(x => x.state === 'ONE_REPORT')))
     await report(league);
+  await league.prepared();
   const chosen = scheduledMatch(league, (match, key) => reportsOn(league, { key, match })?.state === 'ONE_REPORT');
   const { home, away } = reportsOn(league, chosen);
   return { ...chosen, team: chosen.match[home ? 'away' : 'home'], score: only((home ?? away).score, ['home', 'away']) };
@@ -44,14 +53,18 @@ async function awaitingReport(league) {
 
 async function confirm(league) {
   const { key, match, team, score } = await awaitingReport(league);
-  const command = ['POST', '/reports', { team, number: match.number, score }, await officialOf(league, team)];
-  return changeMatch(league, { key, match }, command, { state: 'PLAYED', score });
+  const body = { team, number: match.number, score, cards: anyOwnCards(league, match, team) };
+  const command = ['POST', '/reports', body, await officialOf(league, team)];
+  const ok = await changeMatch(league, { key, match }, command, { state: 'PLAYED', score });
+  if (ok) noteReport(league, { key, match }, team);
+  return ok;
 }
 
 async function dispute(league) {
   const [{ key, match, team, score }, before] = [await awaitingReport(league), allMatches(league)];
   const body = { number: match.number, score: { ...score, home: score.home + 1 } };
   if (!(await sendFor(league, team, key, '/reports', body)).ok) return false;
+  noteReport(league, { key, match }, team);
   await league.check(disputesWait, () => [
     ...differences(before, allMatches(league)),
     ...differences('REPORTS_DIFFER', reportsOn(league, { key, match })?.state)
@@ -72,17 +85,20 @@ async function reportForOpponents(league) {
   return true;
 }
 
-/** Most are for cup matches, where they make players cup-tied. */
-async function submitLineUp(league) {
-  const keys = league.random.chance(0.7) ? [cup] : league.divisions;
+/** Most are for cup matches, where they make players cup-tied. If both teams submit one, the two are exchanged. */
+async function submitLineUps(league) {
+  const { random } = league;
+  const keys = league.matches(cup).length > 0 && random.chance(0.7) ? [cup] : league.divisions;
   const { key, match } = anyMatch(league, x => x.state !== 'VOID', keys);
-  const team = league.random.pick(teamsOf(match).filter(x => namedPlayers(league, x).length > 0));
-  const players = namedPlayers(league, team).map(x => only(x, ['player', 'name']));
-  const { ok, json } = await sendFor(league, team, key, '/line-ups', { number: match.number, players });
-  const keysOf = list => list.map(x => x.player);
-  if (!ok) return false;
-  league.expect(doesWhatItSays, differences(keysOf(players), keysOf(json.players)));
-  (league.records.lineUps ??= []).push({ key, season: league.season, number: match.number });
+  const teams = teamsOf(match).filter(x => namedPlayers(league, x).length > 0);
+  for (const team of random.chance(0.4) ? teams : [random.pick(teams)]) {
+    const players = namedPlayers(league, team).map(x => only(x, ['player', 'name']));
+    const { ok, json } = await sendFor(league, team, key, '/line-ups', { number: match.number, players });
+    const keysOf = list => list.map(x => x.player);
+    if (!ok) return false;
+    league.expect(doesWhatItSays, differences(keysOf(players), keysOf(json.players)));
+    (league.records.lineUps ??= []).push({ key, season: league.season, number: match.number });
+  }
   return true;
 }
 
@@ -117,7 +133,7 @@ export const actions = {
   'confirm a report': { weight: 3, run: confirm },
   'dispute a report': { weight: 1, run: dispute },
   "try to send the opponents' report": { weight: 1, run: reportForOpponents },
-  'submit a line-up': { weight: 2, isCompound: true, run: submitLineUp },
+  'submit a line-up': { weight: 2, isCompound: true, run: submitLineUps },
   'ask to rearrange': { weight: 2, run: requestNewDate },
-  'answer a request': { weight: 2, undoLeaves: ['requests', 'consents'], run: answerRequest }
+  'answer a request': { weight: 2, run: answerRequest }
 };

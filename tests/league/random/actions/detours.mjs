@@ -14,12 +14,14 @@ const givesSameLeague = invariant('the same facts give the same tables, suspensi
 
 const isWalkover = score => Boolean(score.award);
 
-/** Sends commands about one match. Reads are left until the end, because there are many commands. */
+/** Sends commands about one match. There are many, so only the model of fines gets its reads before the end. */
 function clerkFor(league, key, { match, score, cards }) {
   const { number } = match;
   const send = async (...request) => {
     await league.client.must(...request);
     await league.settle();
+    const reads = await league.readCompetition(key, ['fixtures', 'desk']);
+    fineBookOf(league).followCompetition(key, league.season, league.nowMs(), reads);
   };
   const inSeason = (method, rest, body) => send(method, league.path(key, rest), body);
   return {
@@ -27,12 +29,12 @@ function clerkFor(league, key, { match, score, cards }) {
     score,
     cards,
     enter: (result = score, more = {}) => inSeason('POST', '/results', { number, score: result, ...more }),
-    correct: () => inSeason('PUT', '/results', { number, score }),
+    correct: () => inSeason('PUT', '/results', { number, score, ...(isWalkover(score) && { played: false }) }),
     remove: () => inSeason('DELETE', `/results/${number}`),
     show: shown => inSeason('POST', '/match-reports', { number, cards: shown }),
     change: body => inSeason('PATCH', `/fixtures/${number}`, body),
     withdraw: () => inSeason('POST', '/withdrawals', { team: match.home, results_stand: number % 2 === 0 }),
-    undo: async kind => send(...undoOf(league, (await league.history(1, kind))[0]))
+    undo: kind => fineBookOf(league).duringUndo(async () => send(...undoOf(league, (await league.history(1, kind))[0])))
   };
 }
 
@@ -51,8 +53,8 @@ const undo = kind => x => x.undo(kind);
 
 /** Each of them ends with the right result. */
 const detours = {
-  // A score that is corrected to a walkover counts as played, on purpose, so that one must be removed first.
-  'a wrong score': inTurn(wrongScore, x => (isWalkover(x.score) ? inTurn(y => y.remove(), enter)(x) : x.correct())),
+  'a wrong score': inTurn(wrongScore, correct),
+  'a removed score': inTurn(wrongScore, x => x.remove(), enter),
   'a wrong walkover': inTurn(wrongWalkover, correct),
   'an undone score': inTurn(wrongScore, undo('RESULT_ENTERED'), enter),
   'an undone walkover': inTurn(wrongWalkover, undo('RESULT_ENTERED'), enter),

@@ -9,7 +9,7 @@ import { fineBookOf } from './money.mjs';
 import { forMatchWork, sendAs } from './roles.mjs';
 
 const walkoversServe = invariant('a conceded walkover serves a suspension only if the rules say so');
-export const followsOldCards = invariant("a carried suspension follows last season's cards");
+const followsOldCards = invariant("a carried suspension follows last season's cards");
 
 /** The suspensions that a player's own division knows of. */
 function suspensionsOf({ divisions, now }, { player, team }) {
@@ -120,8 +120,7 @@ async function changeOldCards(league) {
   const [before, oldDesk] = [carried(), await client.get(path('/desk'))];
   await league.send('POST', path('/match-reports'), { number: lastMatch(player.team).number, cards });
   const desk = await client.get(path('/desk'));
-  fineBookOf(league).followCompetition(key, rollover.season, league.today, { ...old[key], desk });
-  league.records.carriedBefore = before;
+  fineBookOf(league).followCompetition(key, rollover.season, league.nowMs(), { ...old[key], desk });
   await league.check(followsOldCards, () =>
     differences(before + unserved(desk) - unserved(oldDesk), carried(), [], player.player)
   );

@@ -5,6 +5,7 @@ import { byNames, involves, namesIn, slotFields } from '../model/matches.mjs';
 import { columns } from '../model/tables.mjs';
 import { differences, indexed, listDifferences, only, unless } from '../model/values.mjs';
 import { moveMatch } from './matches.mjs';
+import { fineBookOf } from './money.mjs';
 
 const resultsArrive = invariant('imported results arrive');
 const previewChangesNothing = invariant("an import's preview changes nothing");
@@ -69,7 +70,8 @@ async function undoImport(league) {
   const slot = { date: anyDate(league), ground: 'Far Field' };
   if (slot.date === date || !(await moveMatch(league, { key, match: league.match(key, number) }, slot))) return false;
   const wanted = { ...before, [number]: summary()[number] };
-  if (!(await league.sendValid('POST', `/v1/imports?undo=newest&into=${key}&season=${league.season}`)).ok) return false;
+  const undo = () => league.sendValid('POST', `/v1/imports?undo=newest&into=${key}&season=${league.season}`);
+  if (!(await fineBookOf(league).duringUndo(undo)).ok) return false;
   await league.check(undoKeepsLaterChanges, () => differences(wanted, summary(), [], key));
   return true;
 }

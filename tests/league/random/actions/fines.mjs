@@ -1,7 +1,7 @@
 // Tariffs, and the treasurer's decisions about fines.
 import { anyCompetition, anyTeam } from '../choices.mjs';
-import { fineFields, tariffOf } from '../model/fines.mjs';
 import { describeFine, describeListed, describeProposal, fineEntries, fineOf, pounds } from '../model/money.mjs';
+import { fineFields, tariffOf } from '../model/tariffs.mjs';
 import { differences } from '../model/values.mjs';
 import { doesWhatItSays } from './matches.mjs';
 import { fineBookOf, followManualFine, moneyPath, readStatements } from './money.mjs';
@@ -37,7 +37,7 @@ function changeTerms(league) {
 
 async function fineTeam(league) {
   const { team, key } = anyTeam(league);
-  // The treasury tells manual fines apart only by their amounts and reasons.
+  // The model tells manual fines apart only by their reasons.
   const body = { amount: pounds(1300), reason: league.newName('Conduct') };
   const { ok } = await sendAs(league, forMoneyWork(league, key), 'POST', league.teamPath(team, '/fines'), body);
   if (ok) followManualFine(league, team, body);

@@ -1,21 +1,15 @@
 // Undoing entries of the league's history.
 import { invariant } from '../findings.mjs';
-import { restorable, withoutSplit } from '../model/undo.mjs';
+import { byTeam } from '../model/money.mjs';
+import { counters, openInvoices, restorable, withoutNewIdentifiers } from '../model/undo.mjs';
 import { differences } from '../model/values.mjs';
-import { followManualFine } from './money.mjs';
+import { fineBookOf, followManualFine, readStatements } from './money.mjs';
 
-export const undoRestores = invariant('an immediate undo restores every read');
+const undoRestores = invariant('an immediate undo restores every read');
+const namesBarrier = invariant('a change that cannot be undone at once names the split or play-off that prevents it');
 
-/** An undo is a new change, so it may leave these fields changed. */
-export const traces = [
-  'revision',
-  'reason',
-  'transfers',
-  'former_players',
-  'transfers_in',
-  'transfers_out',
-  'deadline_ms'
-];
+/** The codes of the refusals that name a barrier. */
+const barriers = /split|play-off/;
 
 /** The other actions rely on what these entries set up. */
 const setUpKinds = ['SQUAD_RULES', 'DESK_RULES', 'CUP_CREATED', 'CALENDAR', 'CLUB', 'GROUND', 'LEAGUE', 'ROLLOVER'];
@@ -28,33 +22,70 @@ export function undoOf(league, { text, undo }) {
   return [undo.method, undo.path, undo.body ? JSON.parse(undo.body) : undefined];
 }
 
-/** The undoable entries since `earlier`, which is a read of the history. */
+/**
+ * The undoable entries since `earlier`, which is a read of the history. Only a barrier can close an entry so soon.
+ */
 export async function entriesSince(league, earlier) {
-  return (await league.history(10)).filter(x => isUndoable(x) && !earlier.some(y => y.id === x.id));
+  const entries = (await league.history(10)).filter(x => !earlier.some(y => y.id === x.id));
+  const closed = entries.filter(
+    x => x.state === 'CLOSED' && !barriers.test(x.obstacle_phrase && JSON.parse(x.obstacle_phrase).code)
+  );
+  league.expect(
+    namesBarrier,
+    closed.map(x => `${x.text}: ${x.obstacle} ${x.obstacle_phrase}`)
+  );
+  return entries.filter(isUndoable);
 }
 
-/** Sends an entry's undo. A manual fine is the only one that the model of fines cannot follow from the reads. */
-async function sendUndo(league, entry, send) {
-  const command = undoOf(league, entry);
-  const { ok } = await send.call(league, ...command);
-  if (ok && entry.kind === 'FINE') followManualFine(league, entry.team, command[2]);
-  return ok;
+/** decision.undo must do the same as the undo of an entry about one match. */
+function decisionUndoOf(league, entry) {
+  const { message, path, body } = entry.undo;
+  const { matches, revision } = message === 'season.restore' ? JSON.parse(body) : {};
+  if (matches?.length !== 1 || revision !== undefined) return undefined;
+  league.client.log.push(`# Undo: ${entry.text}`);
+  return ['POST', path.replace(/restorations$/, 'undo'), { number: matches[0].fixture.number }];
 }
 
-/** Undoes the newest entry, after which all reads must be as they were `before`. */
-export async function undoAtOnce(league, entry, before, ignored = []) {
-  const { records, competitions } = league;
-  const between = league.now;
-  // known_failures.mjs needs to know what the action did.
-  records.undo = { before, between, fines: records.finesByRead.get(before) };
-  if (!(await sendUndo(league, entry, league.sendValid))) return;
-  const hasSplit = key => between[key].fixtures.rules.groups.length > before[key].fixtures.rules.groups.length;
-  const found = () =>
-    league.divisions.filter(hasSplit).reduce((now, key) => withoutSplit(now, before, key), league.now);
-  // A live score that has been withdrawn stays withdrawn.
-  const wanted = { ...restorable(before, competitions), live: between.live };
-  await league.check(undoRestores, () =>
-    differences(wanted, restorable(found(), competitions), [...traces, ...ignored])
+/** Sends an entry's undo, and tells the model of fines, which cannot see from the reads that a change is an undo. */
+async function sendUndo(league, entry, command = undoOf(league, entry)) {
+  const reply = await fineBookOf(league).duringUndo(() => league.send(...command));
+  if (reply.ok && entry.kind === 'FINE') followManualFine(league, entry.team, command[2]);
+  return reply;
+}
+
+/** The line-ups that each team sees of its opponents. They are exchanged only once both have submitted one. */
+async function exchangedLineUps({ client, competitions, now, path }) {
+  const paths = competitions.flatMap(key => {
+    const all = now[key].desk.line_ups ?? [];
+    const paired = all.filter(x => all.some(y => y !== x && y.number === x.number));
+    return paired.map(x => path(key, `/desk?team=${x.team}`));
+  });
+  const read = async x => [x, (await client.get(x)).opponent_line_ups];
+  return Object.fromEntries(await Promise.all([...new Set(paths)].map(read)));
+}
+
+/** Everything that an undo must restore. A club that owes nothing has no open invoice. */
+export async function readRestorable(league) {
+  // The ledger of a team that is in no division is not read, so it cannot show that a statement has changed.
+  const isFresh = club => club.teams.some(x => !(x.team in league.ledgerEntries));
+  const [statements, exchanged] = await Promise.all([
+    readStatements(league, { only: club => Number(club.balance) > 0, isFresh }),
+    exchangedLineUps(league)
+  ]);
+  const reads = restorable(league.now, league.competitions);
+  return { ...reads, invoices: openInvoices(statements), ledgers: byTeam(league.ledgers), exchanged };
+}
+
+/**
+ * Undoes the newest entry, after which all reads must be as they were.
+ * @param {object} before From `readRestorable`.
+ */
+export async function undoAtOnce(league, entry, before) {
+  const reply = await sendUndo(league, entry, league.random.chance(0.25) ? decisionUndoOf(league, entry) : undefined);
+  league.expectAccepted(reply);
+  if (!reply.ok) return;
+  await league.check(undoRestores, async () =>
+    differences(before, withoutNewIdentifiers(await readRestorable(league), before, league.competitions), counters)
   );
 }
 
@@ -62,11 +93,11 @@ async function undoAny(league) {
   const entries = (await league.history(60)).filter(x => isUndoable(x) && !setUpKinds.includes(x.kind));
   // Most entries are about single matches, so the others get more weight, and so do corrections.
   const weighted = entries.flatMap(x => Array(/^(RESULT_ENTERED|MATCH_)/.test(x.kind) ? 1 : 4).fill(x));
-  return sendUndo(league, league.random.pick(weighted), league.send);
+  return (await sendUndo(league, league.random.pick(weighted))).ok;
 }
 
 const undoKind = kinds => async league =>
-  sendUndo(league, league.random.pick((await league.history(20, kinds)).filter(isUndoable)), league.send);
+  (await sendUndo(league, league.random.pick((await league.history(20, kinds)).filter(isUndoable)))).ok;
 
 const task = (weight, run) => ({ weight, afterSeason: true, isCompound: true, run });
 

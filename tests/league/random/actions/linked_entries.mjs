@@ -2,17 +2,18 @@
 // which charge a payment or a write-off is for.
 import { invariant } from '../findings.mjs';
 import { leaguePath } from '../league.mjs';
-import { fineEntries, fineOf, pounds } from '../model/money.mjs';
+import { fineEntries, pounds } from '../model/money.mjs';
 import { differences } from '../model/values.mjs';
 import { NothingToChoose } from '../random.mjs';
 import { undoOf } from './history.mjs';
 import { chargeTeams, fineBookOf, followManualFine, moneyPath, readStatements, record } from './money.mjs';
 
-export const reversesWriteOff = invariant('reversing a charge reverses its write-off');
-export const undoesOwnFine = invariant('undoing a fine leaves an equal fine');
+const reversesWriteOff = invariant('reversing a charge reverses its write-off');
+const undoesOwnFine = invariant('undoing a fine leaves an equal fine');
 export const staysPaid = invariant('a fee that was paid in advance stays paid when its team leaves the club');
 
-export const [smallAmount, largeAmount] = [2500, 6000];
+export const smallAmount = 2500;
+const largeAmount = 6000;
 
 const pyramid = 'vale';
 
@@ -70,14 +71,11 @@ async function undoWaivedFine(league) {
   }
   const [second] = await league.history(1, 'FINE');
   await reverse(league, (await entries()).sort((a, b) => a.entry - b.entry)[1]);
-  const waived = (await league.history(10, 'FINE')).find(x => x.id === second.id);
-  // It would also be right not to offer the undo, or to refuse it.
-  if (waived.state === 'UNDOABLE') await league.client.callInvalid(...undoOf(league, waived));
-  await league.read();
+  fineBookOf(league).manual.at(-1).state = 'WAIVED';
+  const stateOf = async () => (await league.history(10, 'FINE')).find(x => x.id === second.id).state;
+  await league.check(undoesOwnFine, async () => differences('UNDONE', await stateOf()));
+  await league.sendInvalid(...undoOf(league, second));
   await checkBalances(league, undoesOwnFine, [team], [smallAmount]);
-  // The balance has shown whether they are right, and the model cannot tell the two fines apart.
-  fineBookOf(league).cancel(x => x.reason === body.reason);
-  for (const entry of await entries()) fineBookOf(league).add(fineOf(entry));
   return true;
 }
 

@@ -7,6 +7,7 @@ import { differences, only } from '../model/values.mjs';
 import { forMatchWork, sendAs } from './roles.mjs';
 
 export const doesWhatItSays = invariant('a change does what it says');
+const cardsFollowRemoval = invariant("a removed result's cards are kept, removed or set aside, as asked");
 const leavesOthersAlone = invariant('a change leaves other matches alone');
 
 /** A level knock-out match is refused without a shoot-out, and any other match with one. */
@@ -75,18 +76,33 @@ const awards = [
   { award: 'TO_NOBODY' }
 ];
 
+/** An optional flag: true, false or omitted. */
+const anyFlag = ({ random }) => [undefined, true, false][random.below(3)];
+
 export function award(league, chosen, method = 'POST', score = league.random.pick(awards)) {
-  const command = [method, '/results', { number: chosen.match.number, score }];
+  const played = method === 'PUT' ? anyFlag(league) : undefined;
+  const command = [method, '/results', { number: chosen.match.number, score, played }];
   return changeMatch(league, chosen, command, { state: 'AWARDED', score: only(score, ['award']) });
 }
 
-function removeResult(league) {
+function cardsOn(league, { key, match }) {
+  const sheet = league.now[key].desk.sheets.find(x => x.number === match.number);
+  return { cards: sheet?.cards ?? [], set_aside_cards: sheet?.set_aside_cards ?? [] };
+}
+
+async function removeResult(league) {
   const chosen = playedMatch(league);
   const { key, match } = chosen;
   // A withdrawn team's match becomes a walkover instead.
   const withdrawn = key === cup ? league.now.cup.withdrawn : league.list(key).rules.withdrawn;
   const mayBeAwarded = withdrawn.some(x => key === cup || teamsOf(match).includes(x.team));
-  return changeMatch(league, chosen, ['DELETE', `/results/${match.number}`], mayBeAwarded ? {} : { score: undefined });
+  const [keep_cards, { cards }] = [anyFlag(league), cardsOn(league, chosen)];
+  const command = ['DELETE', `/results/${match.number}`, keep_cards === undefined ? undefined : { keep_cards }];
+  if (!(await changeMatch(league, chosen, command, mayBeAwarded ? {} : { score: undefined }))) return false;
+  const wanted = { cards: keep_cards ? cards : [], set_aside_cards: keep_cards === undefined ? cards : [] };
+  if (!league.match(key, match.number)?.score)
+    await league.check(cardsFollowRemoval, () => differences(wanted, cardsOn(league, chosen)));
+  return true;
 }
 
 function abandon(league) {

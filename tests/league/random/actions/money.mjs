@@ -9,7 +9,8 @@ import {
   overdueFaults,
   pounds,
   proposalFaults,
-  sumOf
+  sumOf,
+  writeOffFaults
 } from '../model/money.mjs';
 import { differences, unless } from '../model/values.mjs';
 import { addRead, afterRead } from '../reads.mjs';
@@ -19,6 +20,7 @@ const addsUp = invariant('balances equal charges minus payments');
 const ledgersAgree = invariant("a team's ledger has its debt");
 const finesFollow = invariant('fines follow the tariff');
 const proposalsFollow = invariant('proposed fines follow the tariff');
+const writeOffsFollow = invariant('a write-off lasts only while its charge does');
 const debtsFallDue = invariant('debts become overdue after 14 days');
 const oneAccount = invariant("a club's teams and their duplicates share one account");
 const isDivided = invariant("a payment is divided between its club's teams");
@@ -32,8 +34,8 @@ export const fineBookOf = ({ records }) => (records.fines ??= new FineBook());
 /** Records a fine that was sent by hand. With a negative amount, it refunds the one that has the same reason. */
 export function followManualFine(league, team, { amount, reason }) {
   const [book, units] = [fineBookOf(league), Number(amount.minor_units)];
-  if (units > 0) book.add({ offence: 'MANUAL', state: 'ISSUED', team, amount: units, reason });
-  else book.cancel(x => x.reason === reason);
+  if (units > 0) book.manual.push({ offence: 'MANUAL', state: 'ISSUED', team, amount: units, reason });
+  else book.manual = book.manual.filter(x => x.reason !== reason);
 }
 
 /** Who owes what, by league. A league that has joined keeps its accounts, even after its teams have moved across. */
@@ -45,29 +47,33 @@ addRead('money', async ({ client, records, divisions }) => {
 });
 
 afterRead(league => {
-  const [book, { season, today, now, records }] = [fineBookOf(league), league];
-  book.followDate(season, today);
-  for (const key of league.competitions) book.followCompetition(key, season, today, now[key]);
-  (records.finesByRead ??= new WeakMap()).set(now, book.fines);
+  const [book, { season, now }, nowMs] = [fineBookOf(league), league, league.nowMs()];
+  book.followTime(season, nowMs);
+  for (const key of league.competitions) book.followCompetition(key, season, nowMs, now[key]);
 });
 
 /**
- * All clubs' statements. To save requests, one is read again only if its club's balance or the tester's records for it
- * have changed, or if it is that club's turn.
+ * The clubs' statements. To save requests, one is read again only if its club's balance, its teams' ledgers or the
+ * tester's records for it have changed, or once in the step in which it is that club's turn.
+ * @param {{only?: (club: object) => boolean, isFresh?: (club: object) => boolean}} [options]
  */
-export function readStatements(league, isFresh = false) {
-  const { client, records, booked, now, step } = league;
+export function readStatements(league, { only = () => true, isFresh = () => false } = {}) {
+  const { client, records, booked, ledgerEntries, now, step } = league;
   const known = (records.statements ??= new Map());
-  const read = async (pyramid, { date, clubs }, listed, place) => {
+  const read = async (pyramid, { date, clubs }, listed) => {
     const isOwn = x => listed.teams.some(y => y.team === x.team);
-    const basis = JSON.stringify([date, listed, booked.filter(isOwn).length, fineBookOf(league).fines.filter(isOwn)]);
+    const ledgers = listed.teams.map(x => ledgerEntries[x.team]);
+    const own = [booked.filter(isOwn).length, fineBookOf(league).fines.filter(isOwn)];
+    const basis = JSON.stringify([date, listed, ledgers, own]);
     const path = `/v1/leagues/${pyramid}/teams/${listed.team}/statement`;
-    if (isFresh || known.get(path)?.basis !== basis || place === step % clubs.length)
-      known.set(path, { ...(await client.must('GET', path)), listed, pyramid, basis });
+    const last = known.get(path);
+    const hasTurn = clubs[step % clubs.length] === listed && last?.step !== step;
+    if (isFresh(listed) || hasTurn || last?.basis !== basis)
+      known.set(path, { ...(await client.must('GET', path)), listed, pyramid, basis, step });
     return known.get(path);
   };
   return Promise.all(
-    Object.entries(now.money).flatMap(([pyramid, book]) => book.clubs.map((x, i) => read(pyramid, book, x, i)))
+    Object.entries(now.money).flatMap(([pyramid, book]) => book.clubs.filter(only).map(x => read(pyramid, book, x)))
   );
 }
 
@@ -85,12 +91,14 @@ export async function checkMoney(league) {
   let [readAt, statements] = [league.now, await readStatements(league)];
   const check = (name, findProblems) =>
     league.check(name, async () => {
-      if (readAt !== league.now) [readAt, statements] = [league.now, await readStatements(league, true)];
+      if (readAt !== league.now)
+        [readAt, statements] = [league.now, await readStatements(league, { isFresh: () => true })];
       return findProblems(fineBookOf(league).fines);
     });
   await check(finesFollow, fines => fineFaults(statements, fines));
   await check(proposalsFollow, fines => proposalFaults(Object.values(league.now.money), fines));
   await check(addsUp, fines => balanceFaults(statements, league.booked, fines));
+  await check(writeOffsFollow, () => writeOffFaults(statements));
   await check(debtsFallDue, () => overdueFaults(statements, league.today));
   await check(oneAccount, () => groupingFaults(statements, league));
   await check(ledgersAgree, () => {

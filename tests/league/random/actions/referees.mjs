@@ -1,8 +1,10 @@
 // Referees' appointments, answers and reports.
 import { anyCards, anyScore, scheduledMatch, unplayedMatch } from '../choices.mjs';
 import { invariant } from '../findings.mjs';
+import { teamsOf } from '../model/matches.mjs';
 import { differences, unless } from '../model/values.mjs';
 import { changeMatch, doesWhatItSays } from './matches.mjs';
+import { fineBookOf } from './money.mjs';
 import { forMatchWork, refereeIn, sendAs } from './roles.mjs';
 
 const needsAppointment = invariant('a referee can report only a match to which they are appointed');
@@ -44,12 +46,14 @@ async function report(league) {
     const reply = await league.client.callInvalid('POST', league.path(chosen.key, '/match-reports'), body, account);
     league.expect(needsAppointment, unless(reply.status === 404, reply.line));
     if (!(await appoint(league, chosen))) return false;
+    await league.prepared();
   }
-  return changeMatch(league, chosen, ['POST', '/match-reports', body, account], { state: 'PLAYED', score });
+  const ok = await changeMatch(league, chosen, ['POST', '/match-reports', body, account], { state: 'PLAYED', score });
+  if (ok) fineBookOf(league).noteReports(chosen.key, league.season, body.number, teamsOf(chosen.match));
+  return ok;
 }
 
 export const actions = {
   'appoint a referee, who answers': { weight: 3, isCompound: true, run: appointAndAnswer },
-  // Undoing its result leaves its cards, on purpose.
-  "send a referee's report": { weight: 2, isCompound: true, run: report }
+  "send a referee's report": { weight: 2, run: report }
 };

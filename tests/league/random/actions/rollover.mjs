@@ -1,10 +1,10 @@
 // Starting the next season, and undoing that.
 import { invariant } from '../findings.mjs';
 import { leaguePath } from '../league.mjs';
-import { tariffOf } from '../model/fines.mjs';
 import { playingTeams } from '../model/matches.mjs';
 import { clubMates, finalists, ranking } from '../model/promotion.mjs';
-import { restorable } from '../model/undo.mjs';
+import { tariffOf } from '../model/tariffs.mjs';
+import { counters, restorable } from '../model/undo.mjs';
 import { differences, indexed, only, unless, without } from '../model/values.mjs';
 import { NothingToChoose } from '../random.mjs';
 import { saveCalendar } from '../set_up.mjs';
@@ -24,9 +24,9 @@ const previewWasTrue = invariant("the rollover's preview was true");
 const keepsSquads = invariant('the rollover keeps squads');
 const keepsSuspensions = invariant('the rollover keeps suspensions');
 const keepsTariffs = invariant('the rollover keeps tariffs');
-export const isRepeatable = invariant('a rollover that is undone at once restores every read, and can be repeated');
+const isRepeatable = invariant('a rollover that is undone at once restores every read, and can be repeated');
 const undoNeedsReason = invariant('undoing a rollover is refused only after a result or a join');
-export const undoRestores = invariant('undoing a rollover restores the old season and removes the new one');
+const undoRestores = invariant('undoing a rollover restores the old season and removes the new one');
 const placingsAreRemembered = invariant('manual placings are remembered');
 
 const maxPreviews = 8;
@@ -208,22 +208,18 @@ async function undoRollover(league) {
   return true;
 }
 
-/** The undo leaves the new season's calendar, and the rollover's new teams as former ones. */
+/** The undo leaves the new season's calendar, and the rollover's new teams as former ones without accounts. */
 async function rollOverTwice(league) {
   const reads = () => restorable(league.now, league.competitions);
   const isRestored = wanted =>
-    league.check(isRepeatable, () => differences(wanted, reads(), ['revision', 'deadline_ms']));
+    league.check(isRepeatable, () => differences(wanted, reads(), [...counters, 'needs_opening']));
   const before = reads();
   if (!(await rollOver(league))) return false;
   const first = reads();
   if (!(await undoRollover(league))) return true;
   await isRestored(before);
-  // Other numbers of promoted or relegated teams have been reported above, and would give another season.
-  const hasSameRules = league.divisions.every(
-    x => differences(before[x].fixtures.rules, league.list(x).rules).length === 0
-  );
   if (!(await rollOver(league))) return false;
-  if (hasSameRules) await isRestored(first);
+  await isRestored(first);
   return true;
 }
 

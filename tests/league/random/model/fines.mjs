@@ -1,12 +1,13 @@
-// The fines that the rules call for, worked out from each change to matches, cards, tariffs and the date.
-import { addDays } from './dates.mjs';
+// The fines that the rules call for, worked out from each change to matches, cards, tariffs and the time.
+import { MatchFines } from './match_fines.mjs';
 import { activeTeams, teamsOf } from './matches.mjs';
+import { tariffOf } from './tariffs.mjs';
 import { indexed } from './values.mjs';
 
 /**
  * @typedef {object} Fine
  * @property {'CARDS' | 'WALKOVER' | 'LATE_RESULT' | 'MANUAL'} offence
- * @property {'PROPOSED' | 'DISMISSED' | 'ISSUED' | 'WAIVED'} state
+ * @property {'PROPOSED' | 'DISMISSED' | 'ISSUED' | 'WAIVED'} state It remains while the fine is not due.
  * @property {string} team
  * @property {number} amount
  * @property {string} [reason] Only a manual fine has one. The other fields describe a match.
@@ -14,17 +15,7 @@ import { indexed } from './values.mjs';
  * @property {string} [season]
  * @property {number} [number]
  * @property {string} [date]
- * @property {string} [opponents]
  */
-
-export const fineFields = ['yellow_card_fine', 'red_card_fine', 'walkover_fine', 'late_result_fine'];
-
-/** The part of a desk's rules that is about fines, with the documented defaults and plain amounts. */
-export const tariffOf = (rules = {}) => ({
-  ...Object.fromEntries(fineFields.map(x => [x, Number(rules[x]?.minor_units ?? 0)])),
-  late_result_days: rules.late_result_days ?? 2,
-  propose_fines: rules.propose_fines ?? false
-});
 
 /** The result for which a match is fined, even if it no longer counts. A merged duplicate's matches have none. */
 function resultOf(match, { rules }) {
@@ -33,128 +24,78 @@ function resultOf(match, { rules }) {
   return match.score ?? (match.state === 'VOID' && keepsResult ? match.former_score : undefined);
 }
 
-/** What decides the fines of each match, by its number. */
-function factsOf({ fixtures: list, desk }, before) {
-  if (!list.teams) return {};
-  const active = activeTeams(list);
+/**
+ * @param {object[]} known The matches that have been seen before.
+ * @returns {import('./match_fines.mjs').Facts[]}
+ */
+function factsOf({ fixtures: list, desk }, known) {
+  const active = list.teams ? activeTeams(list) : [];
   const [sheets, reports] = [desk.sheets, desk.reports].map(x => indexed(x ?? [], 'number'));
+  const isActive = match => teamsOf(match).every(x => active.includes(x));
   // The matches of a team that leaves before the first result are not listed, but it still pays for their cards.
-  const unlisted = Object.values(before)
-    .filter(({ match }) => !teamsOf(match).every(x => active.includes(x)))
-    .map(({ match }) => ({ ...match, state: 'VOID', score: undefined, former_score: undefined }));
-  return indexed([...unlisted, ...list.fixtures], 'number', match => ({
+  const stateOf = x => (isActive(x) || x.state === 'REMOVED' ? 'REMOVED' : 'VOID');
+  const unlisted = known.map(x => ({ ...x, state: stateOf(x), score: undefined, former_score: undefined }));
+  return Object.values(indexed([...unlisted, ...list.fixtures], 'number')).map(match => ({
     match,
     award: resultOf(match, list)?.award,
-    isAwaited: match.state === 'SCHEDULED' && teamsOf(match).every(x => active.includes(x)),
-    cards: sheets[match.number]?.cards ?? [],
+    isAwaited: match.state === 'SCHEDULED' && isActive(match),
+    cards: match.state === 'REMOVED' ? [] : (sheets[match.number]?.cards ?? []),
     reports: reports[match.number]
   }));
 }
 
-/** A merger, or its undo, puts another key in a team's place, so its opponents identify it. */
-function sideOf(match, { team, opponents }) {
-  if (teamsOf(match).includes(opponents)) return match.home === opponents ? 'away' : 'home';
-  return ['home', 'away'].find(x => match[x] === team);
-}
-
-const sidesOf = ({ home, away }) => [
-  { team: home, opponents: away },
-  { team: away, opponents: home }
-];
-
-function hasConceded(facts, side) {
-  if (!facts || facts.match.cause === 'TEAM_WITHDREW') return false;
-  const losers = { TO_HOME: ['away'], TO_AWAY: ['home'], TO_NOBODY: ['home', 'away'] }[facts.award] ?? [];
-  return losers.includes(sideOf(facts.match, side));
-}
-
-/** The numbers of yellow cards and sendings-off. */
-function cardsOf(facts, { opponents }) {
-  const own = facts?.cards.filter(x => x.team !== opponents) ?? [];
-  const yellow = own.filter(x => x.kind === 'YELLOW').length;
-  return [yellow, own.length - yellow];
-}
-
-function hasCause(fine, facts) {
-  if (!facts || fine.offence === 'CARDS') return Boolean(facts);
-  if (fine.offence === 'WALKOVER') return hasConceded(facts, fine);
-  return facts.match.date <= fine.date && (facts.award ? facts.award === 'BY_GOALS' : facts.isAwaited);
-}
-
-/** The first date on which a match's result is late. */
-export const lateFrom = ({ date }, tariff) => addDays(date, 1 + tariff.late_result_days);
-
 export class FineBook {
-  /**
-   * The fines whose cause stands. The list is replaced and never changed, so an earlier one can be compared with it.
-   * @type {Fine[]}
-   */
-  fines = [];
-  /** Each competition's season, as it was last seen. */
-  #seen = new Map();
+  /** @type {Fine[]} */
+  manual = [];
+  /** @type {Map<string, {season: string, reads: object, matches: Map<number, MatchFines>}>} Each competition's season. */
+  #seasons = new Map();
+  #isUndo = false;
+  /** @type {Fine[] | undefined} */
+  #due;
 
-  add(fine) {
-    this.fines = [...this.fines, fine];
+  get #matches() {
+    return [...this.#seasons.values()].flatMap(x => [...x.matches.values()]);
   }
 
-  cancel(isCancelled) {
-    this.fines = this.fines.filter(x => !isCancelled(x));
+  /** @returns {Fine[]} The fines whose cause stands. */
+  get fines() {
+    return [...this.manual, ...(this.#due ??= this.#matches.flatMap(x => x.due))];
   }
 
-  #issue({ key, season, tariff }, { number, date }, side, offence, amount) {
-    const state = tariff.propose_fines ? 'PROPOSED' : 'ISSUED';
-    if (amount > 0) this.add({ offence, state, amount, key, season, number, date, ...side });
-  }
-
-  #finesOf({ key, season }, number, offence) {
-    return this.fines.filter(x => x.key === key && x.season === season && x.number === number && x.offence === offence);
-  }
-
-  /** A team that reported is not late, and neither is its opponent if that one report became the result in time. */
-  #fineLateResult(seen, { match, isAwaited, reports }, today) {
-    if (!isAwaited || !match.date || this.#finesOf(seen, match.number, 'LATE_RESULT').length > 0) return;
-    const from = lateFrom(match, seen.tariff);
-    const enoughMs = Number(reports?.enough_ms ?? 0);
-    if (from <= seen.today || from > today || reports?.referee || (enoughMs > 0 && enoughMs < Date.parse(from))) return;
-    for (const side of sidesOf(match))
-      if (!reports?.[sideOf(match, side)]) this.#issue(seen, match, side, 'LATE_RESULT', seen.tariff.late_result_fine);
-  }
-
-  /** Fines the results that have become late, in any season. Seasons after `season` have been removed. */
-  followDate(season, today) {
-    this.cancel(x => x.season > season);
-    for (const [id, seen] of this.#seen) {
-      if (seen.season > season) this.#seen.delete(id);
-      else if (seen.today < today) for (const x of Object.values(seen.facts)) this.#fineLateResult(seen, x, today);
-      seen.today = today;
+  /** Takes the changes that are read while `send` runs for an undo, which the reads alone do not show. */
+  async duringUndo(send) {
+    this.#isUndo = true;
+    try {
+      return await send();
+    } finally {
+      this.#isUndo = false;
     }
   }
 
-  #followCards(seen, was, facts, side) {
-    const [yellow, red] = cardsOf(facts, side);
-    if (String([yellow, red]) === String(cardsOf(was, side))) return;
-    const { match } = facts;
-    const amount = yellow * seen.tariff.yellow_card_fine + red * seen.tariff.red_card_fine;
-    const earlier = this.#finesOf(seen, match.number, 'CARDS').find(x => sideOf(match, x) === sideOf(match, side));
-    if (earlier?.amount === amount) return;
-    this.cancel(x => x === earlier);
-    this.#issue(seen, match, side, 'CARDS', amount);
+  /** Records that teams have reported a match. The reads do not show a report that becomes the result. */
+  noteReports(key, season, number, teams) {
+    for (const team of teams) this.#seasons.get(`${key} ${season}`).matches.get(number).noteReport(team);
+  }
+
+  /** Fines the results that have become late, in any season. Seasons after `season` have been removed. */
+  followTime(season, nowMs) {
+    for (const [id, x] of this.#seasons) if (x.season > season) this.#seasons.delete(id);
+    for (const match of this.#matches) match.followTime(nowMs);
+    this.#due = undefined;
   }
 
   /** @param {{fixtures: object, desk: object}} reads One competition's. */
-  followCompetition(key, season, today, reads) {
-    const last = this.#seen.get(`${key} ${season}`);
-    if (last?.reads.fixtures === reads.fixtures && last.reads.desk === reads.desk) return;
-    const before = last?.facts ?? {};
-    const seen = { key, season, today, reads, tariff: tariffOf(reads.desk.rules), facts: factsOf(reads, before) };
-    this.#seen.set(`${key} ${season}`, seen);
-    this.cancel(x => x.key === key && x.season === season && !hasCause(x, seen.facts[x.number]));
-    for (const [number, facts] of Object.entries(seen.facts))
-      for (const side of sidesOf(facts.match)) {
-        if (hasConceded(facts, side) && !hasConceded(before[number], side))
-          this.#issue(seen, facts.match, side, 'WALKOVER', seen.tariff.walkover_fine);
-        if (facts.cards.length > 0 || before[number]?.cards.length > 0)
-          this.#followCards(seen, before[number], facts, side);
-      }
+  followCompetition(key, season, nowMs, reads) {
+    const { reads: last, matches = new Map() } = this.#seasons.get(`${key} ${season}`) ?? {};
+    if (last?.fixtures === reads.fixtures && last.desk === reads.desk) return;
+    this.#seasons.set(`${key} ${season}`, { season, reads, matches });
+    const terms = { key, season, nowMs, tariff: tariffOf(reads.desk.rules), isUndo: this.#isUndo };
+    const known = [...matches.values()].map(x => x.facts.match);
+    for (const facts of factsOf(reads, known)) {
+      const { number } = facts.match;
+      if (!matches.has(number)) matches.set(number, new MatchFines());
+      matches.get(number).follow(facts, terms);
+    }
+    this.#due = undefined;
   }
 }

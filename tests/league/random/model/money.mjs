@@ -26,8 +26,8 @@ export function byTeam(parts) {
  */
 export function balanceFaults(statements, booked, fines) {
   const entries = entriesOf(statements);
-  // Reversing a charge can reduce its write-off, so those are checked only when they are recorded.
-  const writeOffs = entries.filter(x => x.kind === 'WRITE_OFF' && isStanding(x)).flatMap(x => x.parts);
+  // Write-offs are checked when they are recorded, and by writeOffFaults.
+  const writeOffs = entries.filter(x => x.kind === 'WRITE_OFF').flatMap(x => x.parts);
   const wanted = byTeam([...booked, ...fines.filter(x => x.state === 'ISSUED'), ...writeOffs]);
   return [
     ...differences(wanted, byTeam(entries.flatMap(x => x.parts))),
@@ -39,6 +39,20 @@ export function balanceFaults(statements, booked, fines) {
       );
     })
   ];
+}
+
+/** How much of a charge is written off. */
+const writtenOff = (entries, { entry }) =>
+  -sumOf(entries.flatMap(x => x.parts.flatMap(part => part.charges.filter(y => y.entry === entry))));
+
+export function writeOffFaults(statements) {
+  return statements.flatMap(statement => {
+    const entries = entriesOf([statement]);
+    if (!entries.some(x => x.kind === 'WRITE_OFF')) return [];
+    const isWrong = x =>
+      writtenOff(entries, x) < 0 || writtenOff(entries, x) > (isStanding(x) ? Math.max(0, sumOf(x.parts)) : 0);
+    return entries.filter(isWrong).map(x => `${writtenOff(entries, x)} of ${x.document} is written off`);
+  });
 }
 
 /** Describes a fine, so that one of the tester's and its entry in a statement are described alike. */
@@ -94,7 +108,10 @@ export function proposalFaults(books, fines) {
 
 /** Payments settle what is due first, so a club's balance consists of its latest charges, and then of its refunds. */
 function overdueOf({ lines, club }, today) {
-  const charges = lines.filter(x => x.amount > 0 && isStanding(x.entry));
+  const entries = lines.map(x => x.entry);
+  const charges = lines
+    .filter(x => x.amount > 0 && isStanding(x.entry))
+    .map(({ entry, amount }) => ({ entry, amount: amount - writtenOff(entries, entry) }));
   let rest = Math.max(0, Number(club.balance));
   const unpaid = (isRefund, isOverdue) => {
     const fits = ({ kind, due, date }) => (kind === 'REFUND') === isRefund && (due || date) < today === isOverdue;

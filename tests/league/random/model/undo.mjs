@@ -1,13 +1,18 @@
 // What an undo must restore, in a form in which each difference names one report, suspension, debt or other item.
-import { tariffOf } from './fines.mjs';
 import { listedProposals } from './money.mjs';
-import { indexed, only } from './values.mjs';
+import { cached, indexed, omitting, only } from './values.mjs';
 
-const keyed = (items, keyOf) => Object.fromEntries((items ?? []).map(x => [keyOf(x), x]));
+/** Revision counters only ever increase. */
+export const counters = ['revision'];
 
-export const suspensionKey = x => `${x.player} ${x.league} ${x.number}`;
+/** Repeated keys are numbered, so that no item is lost. */
+function keyed(items = [], keyOf) {
+  const all = {};
+  for (const [i, x] of items.entries()) all[keyOf(x) in all ? `${keyOf(x)} #${i}` : keyOf(x)] = x;
+  return all;
+}
 
-/** The debts and proposed fines in answers of money.balances. An undo adds entries, so the statements may differ. */
+/** The debts and proposed fines in answers of money.balances, without the numbers that depend on their history. */
 export function debtsOf(money) {
   const books = Object.entries(money);
   const clubs = books.flatMap(([pyramid, x]) => x.clubs.map(club => ({ ...club, id: `${pyramid} ${club.team}` })));
@@ -17,48 +22,73 @@ export function debtsOf(money) {
   return { clubs: indexed(owing, 'id', x => only(x, ['balance', 'overdue', 'due'])), proposed };
 }
 
-/** An undo may turn a default into the same value, set explicitly. */
-const settingsOf = (rules = {}) => ({
-  conceded_walkovers_serve: false,
-  suspension_scope: 'ALL_COMPETITIONS',
-  ...rules,
-  ...tariffOf(rules)
-});
+/** Each charge that is not fully paid, by its league and invoice number. */
+export function openInvoices(statements) {
+  const lines = statements.flatMap(({ pyramid, club, lines }) =>
+    lines
+      .filter(x => Number(x.unpaid) !== 0)
+      .map(x => ({
+        id: `${pyramid} ${club.team} ${x.entry.document}`,
+        due: x.entry.due,
+        ...only(x, ['amount', 'unpaid'])
+      }))
+  );
+  return keyed(lines, x => x.id);
+}
 
-function deskOf(desk) {
+const deskOf = cached(desk => ({
+  ...desk,
+  reports: keyed(desk.reports, x => x.number),
+  sheets: keyed(desk.sheets, x => x.number),
+  appointments: keyed(desk.appointments, x => x.number),
+  declined: keyed(desk.declined, x => x.number),
+  suspensions: keyed(desk.suspensions, x => `${x.player} ${x.league} ${x.number}`),
+  line_ups: keyed(desk.line_ups, x => `${x.team} ${x.number}`),
+  cup_tied: keyed(desk.cup_tied, x => x.player)
+}));
+
+const bookOf = cached(book => ({
+  ...book,
+  clubs: keyed(book.clubs, x => x.team),
+  proposed: keyed(book.proposed, x => x.fine)
+}));
+
+/** The reads, apart from live scores: one that has been withdrawn stays withdrawn. */
+export function restorable(now, competitions) {
   return {
-    ...desk,
-    rules: settingsOf(desk.rules),
-    reports: keyed(desk.reports, x => x.number),
-    appointments: keyed(desk.appointments, x => x.number),
-    declined: keyed(desk.declined, x => x.number),
-    suspensions: keyed(desk.suspensions, suspensionKey),
-    line_ups: keyed(desk.line_ups, x => `${x.team} ${x.number}`),
-    cup_tied: keyed(desk.cup_tied, x => x.player)
+    ...omitting(now, ['live']),
+    ...Object.fromEntries(competitions.map(key => [key, { ...now[key], desk: deskOf(now[key].desk) }])),
+    money: Object.fromEntries(Object.entries(now.money).map(([pyramid, x]) => [pyramid, bookOf(x)]))
   };
 }
 
-export function restorable(now, competitions) {
-  const withDesk = key => [key, { ...now[key], desk: deskOf(now[key].desk) }];
-  return { ...now, ...Object.fromEntries(competitions.map(withDesk)), money: debtsOf(now.money) };
+/** Match numbers are never reused, so a match that was added since `old` stays listed as REMOVED. */
+function withoutAddedNumbers(list, old) {
+  const last = Math.max(0, ...[...old.fixtures, ...old.removed].map(x => x.number));
+  return { ...list, removed: list.removed.filter(x => x.number <= last) };
 }
 
-/**
- * The reads without what a division's split has added since `before`. A split cannot be undone, so it stays even if
- * the change that completed the regular season is undone. The table is left to the invariant about tables.
- */
-export function withoutSplit(now, before, key) {
-  const [list, old] = [now[key].fixtures, before[key].fixtures];
-  const isAdded = match => list.rules.groups.some(x => match.round.startsWith(x.name));
-  const added = list.fixtures.filter(isAdded).map(x => x.number);
-  const adjustments = list.rules.adjustments.filter(x => x.cause !== 'SPLIT_HALVING');
-  const rules = { ...list.rules, groups: old.rules.groups, adjustments };
-  const fixtures = { ...list, rules, fixtures: list.fixtures.filter(x => !isAdded(x)) };
-  const pageOf = x => (x.league === key ? { ...x, fixtures: x.fixtures.filter(y => !added.includes(y.number)) } : x);
+/** Entries stay in the ledger. A league's first one sets its currency, and a team's its payment reference. */
+function withoutFirstEntries(book, old) {
+  const clubOf = x => (old.clubs[x.team]?.reference === '' ? { ...x, reference: '' } : x);
   return {
-    ...now,
-    [key]: { ...now[key], fixtures, table: before[key].table },
-    clashes: now.clashes.filter(x => !x.matches.some(y => y.league === key && added.includes(y.number))),
-    teams: indexed(Object.values(now.teams), 'team', pageOf)
+    ...book,
+    ...(old.currencies.length === 0 && only(old, ['currency', 'currencies'])),
+    ...(old.needs_opening && { needs_opening: true }),
+    clubs: indexed(Object.values(book.clubs), 'team', clubOf)
+  };
+}
+
+/** The reads without the identifiers that have been assigned since `before`. Both come from `restorable`. */
+export function withoutNewIdentifiers(reads, before, competitions) {
+  const trimmed = key => ({ ...reads[key], fixtures: withoutAddedNumbers(reads[key].fixtures, before[key].fixtures) });
+  const books = Object.entries(reads.money).map(([pyramid, x]) => [
+    pyramid,
+    withoutFirstEntries(x, before.money[pyramid])
+  ]);
+  return {
+    ...reads,
+    ...Object.fromEntries(competitions.map(key => [key, trimmed(key)])),
+    money: Object.fromEntries(books)
   };
 }

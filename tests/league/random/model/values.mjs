@@ -50,6 +50,8 @@ export function cached(derive) {
 
 export const only = (object, fields) => Object.fromEntries(fields.map(x => [x, object?.[x]]));
 
+export const omitting = (object, fields) => only(object, without(Object.keys(object), fields));
+
 /** An object with one entry for each item. */
 export const indexed = (items, field, valueOf = x => x) => Object.fromEntries(items.map(x => [x[field], valueOf(x)]));
 
