@@ -4,6 +4,7 @@
 #include "actors/league/cups/cup_schedule.hpp"
 #include "actors/league/fixture_manager/division.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
+#include "actors/league/fixture_manager/rulings.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/match_copies.hpp"
 #include "actors/league/scorers.hpp"
@@ -12,7 +13,6 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/money/ledger_links.hpp"
 #include "messages/league/pyramid.hpp"
-#include "actors/league/fixture_manager/rulings.hpp"
 
 #include <algorithm>
 #include <set>

@@ -1,6 +1,7 @@
 // What leagues keep of a match besides its result, if they want to: who played, and cards with
 // what follows from them.
 #include "actors/league/match_desk/age_checks.hpp"
+#include "actors/league/match_desk/card_terms.hpp"
 #include "actors/league/match_desk/club_cards.hpp"
 #include "actors/league/match_desk/desk_commands.hpp"
 #include "actors/league/match_desk/desk_line_ups.hpp"
@@ -10,6 +11,7 @@
 #include "actors/league/match_desk/later_scorers.hpp"
 #include "actors/league/match_desk/line_up_exchange.hpp"
 #include "actors/league/match_desk/match_desk.hpp"
+#include "actors/league/match_desk/match_sides.hpp"
 #include "actors/league/match_desk/named_players.hpp"
 #include "actors/league/match_desk/referee_reports.hpp"
 #include "actors/league/match_desk/sheet_checks.hpp"
@@ -18,8 +20,6 @@
 #include "messages/league/field_names.hpp"
 #include "messages/league/privacy/removed_person.hpp"
 #include "messages/runtime/text.hpp"
-#include "actors/league/match_desk/card_terms.hpp"
-#include "actors/league/match_desk/match_sides.hpp"
 
 #include <algorithm>
 #include <set>
