@@ -238,7 +238,7 @@ describe('once the upgrade of the stored league is finished', () => {
     await hasCards(match, 2);
 
     await record('mill.2', 'holt', 'isle', { home: 2, away: 1 });
-    await row.locator('.entry-done').waitFor();
+    await row.locator('.entry-done').waitFor({ state: 'attached' });
     for (const box of await row.locator('input.goals').all()) await box.fill('');
     await page.keyboard.press('Enter');
     assert.equal((await remove('remove')).keep_cards, false);
