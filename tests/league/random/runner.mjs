@@ -48,6 +48,8 @@ export class Run {
   /** Where each of them starts in the client's log. */
   #logStarts = [];
   #readsBefore;
+  /** The reads between the last undone action and its undo. */
+  readsBeforeUndo;
   /** What an undo of the step must restore, with the newest entries of the history at that time. */
   #beforeChange;
 
@@ -122,6 +124,7 @@ export class Run {
     const entry = entries.length === 1 ? entries[0] : entries.find(x => x.kind === 'FILE_IMPORTED');
     if (!entry) return;
     step.undo = true;
+    this.readsBeforeUndo = league.now;
     league.action = `undo of: ${step.action}`;
     league.readsInPart = false;
     await undoAtOnce(league, entry, this.#beforeChange.reads);

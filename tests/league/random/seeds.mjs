@@ -40,16 +40,12 @@ async function playPart(part, seeds, coverage) {
   return reports;
 }
 
-/**
- * Each part must use every action and invariant.
- * @param {number} part
- * @param {number[]} [added] Further seeds, which reach states that the others miss.
- */
-export async function testPart(part, added = []) {
+/** Each part must use every action and invariant. */
+export async function testPart(part) {
   const coverage = new Coverage();
   const seeds = Array.from({ length: seedsInPart }, (_, i) => (part - 1) * seedsInPart + i + 1);
   // From the first test on, Node.js tracks every promise, which makes the tester much slower.
-  const reports = simulated.skip ? [] : await playPart(part, [...seeds, ...added], coverage);
+  const reports = simulated.skip ? [] : await playPart(part, seeds, coverage);
   for (const [name, report] of reports) test(name, () => assert.ok(report === '', report));
 
   test('every action and command was accepted, and every invariant was checked', simulated, t => {

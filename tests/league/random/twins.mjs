@@ -29,7 +29,7 @@ class RecordedRun extends Run {
     const before = this.league.now;
     const isAccepted = await super.step(step, prefers);
     const { now: after, competitions } = this.league;
-    this.reads.set(step.number, { before, after, competitions });
+    this.reads.set(step.number, { before, between: this.readsBeforeUndo, after, competitions });
     return isAccepted;
   }
 }
@@ -100,9 +100,12 @@ function visibleDifferences(a, b, competitions) {
   return differences(comparable(a), comparable(b), [...counters, ...accidents, 'id']);
 }
 
-/** Whether nothing shows that an action was done and undone. A match that it added stays listed as removed. */
-const seemsTraceless = ({ before, after, competitions }) =>
-  visibleDifferences(before, after, competitions).length === 0;
+/** Whether nothing shows that an action was done and undone. An added match uses up its number, even if it is removed. */
+function seemsTraceless({ before, between, after, competitions }) {
+  const numbers = (now, key) => now[key].fixtures.fixtures.map(x => x.number);
+  const addsMatch = key => numbers(between, key).some(x => !numbers(before, key).includes(x));
+  return !competitions.some(addsMatch) && visibleDifferences(before, after, competitions).length === 0;
+}
 
 function checkUndoing(setting, { coverage, steps }) {
   // These choose from the history, which lists the undone actions.
