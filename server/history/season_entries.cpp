@@ -1,6 +1,8 @@
 // The entries of a division's season, and the commands that undo them.
 #include "actors/league/cups/cup_model.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
+#include "actors/league/fixture_manager/rulings.hpp"
+#include "actors/league/fixture_manager/season_invariants.hpp"
 #include "actors/league/fixture_manager/undo.hpp"
 #include "actors/league/stats_manager/stats_manager.pb.h"
 #include "messages/league/matches/match_desk.hpp"
@@ -10,11 +12,9 @@
 #include "server/history/cup_entries.hpp"
 #include "server/history/history_log.hpp"
 #include "server/history/season_facts.hpp"
+#include "server/history/season_rulings.hpp"
 #include "server/shared/reads/privacy_facts.hpp"
 #include "text/percent_encoding.hpp"
-#include "server/history/season_rulings.hpp"
-#include "actors/league/fixture_manager/rulings.hpp"
-#include "actors/league/fixture_manager/season_invariants.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -162,7 +162,9 @@ public:
   bool was_changed_after(const std::string& id) const { return last_change_id_ > id; }
 
 private:
-  std::size_t state_bytes() const override { return season().SpaceUsedLong() + rulings_.log().bytes(); }
+  std::size_t state_bytes() const override {
+    return season().SpaceUsedLong() + rulings_.log().bytes();
+  }
 
   const actors::FixtureManagerState& season() const { return follower_.state(); }
 

@@ -2,9 +2,9 @@
 
 #include "actors/league/cups/cup_view.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
+#include "actors/league/fixture_manager/rulings.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "messages/league/matches/match_rules.hpp"
-#include "actors/league/fixture_manager/rulings.hpp"
 
 #include <algorithm>
 #include <set>

@@ -163,7 +163,8 @@ decided<event> take_result(const state& now, const Message& message, const Fixtu
   *info.mutable_goals() = message.goals();
   info.set_goals_kept(goals_kept);
   result.send(std::move(info));
-  if (fixture.has_score())
+  // Removing a first result undoes it, unless it has changed more than the score.
+  if (fixture.has_score() || (head.allows(5) && result.events.front().has_changed()))
     remember_decision(now, {}, result);
   if (now.completed() || fixture.decider() || now.rules().cup())
     return go_on(now, std::move(result), is_confirmed);

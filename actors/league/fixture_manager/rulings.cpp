@@ -1,8 +1,8 @@
 #include "actors/league/fixture_manager/rulings.hpp"
 
 #include "actors/league/fixture_manager/season_course.hpp"
-#include "messages/runtime/event_checks.hpp"
 #include "actors/league/ruling_ids.hpp"
+#include "messages/runtime/event_checks.hpp"
 
 #include <algorithm>
 #include <set>
@@ -79,8 +79,8 @@ void follow_with_requests(const FixtureManagerState& season, const SeasonRuling&
     if (x.requested().state() == GRANTED)
       x.set_granted_by(ruling.id());
   for (const auto& grant : season.rulings().grants()) {
-    const auto present = std::ranges::find(season.requests(), grant.request().request(),
-                                           &FixtureRequest::request);
+    const auto present
+      = std::ranges::find(season.requests(), grant.request().request(), &FixtureRequest::request);
     if (present == season.requests().end())
       continue;
     if (present->state() == GRANTED && std::ranges::contains(ruling.retracts(), grant.ruling())) {
@@ -100,14 +100,10 @@ SeasonRuling without_details(SeasonRuling ruling) {
   return ruling;
 }
 
-/// Whether an event about one match gives it a result when it had none.
+/// Whether an event gives a match a score when it had none, and changes nothing else.
 bool is_first_result(const FixtureManagerEvent& event, const FixtureManagerState& season) {
-  const auto& changed = event.changed().fixtures();
-  if (!event.has_result() && (changed.empty() || !changed[0].has_score()))
-    return false;
-  const auto before
-    = fixture_of_any_state(season, changed.empty() ? event.result().fixture() : changed[0].number());
-  return before && !(*before)->has_score();
+  return event.has_result()
+         && !season.fixtures(static_cast<int>(event.result().fixture()) - 1).has_score();
 }
 
 void apply_schedule_part(const FixtureManagerEvent& event, SeasonRulings& rulings) {
@@ -221,8 +217,8 @@ void apply_ruling(const FixtureManagerEvent& event, FixtureManagerState& season)
     while (rulings.matches_size() < size_in_event(number, size_t{2} * max_fixtures))
       rulings.add_matches();
     auto& match = *rulings.mutable_matches(static_cast<int>(number) - 1);
-    if (ruling.matches_size() == 1 && is_first_result(event, season))
-      match.set_first_result(id_in_force_after(ruling));
+    if (is_first_result(event, season))
+      match.set_first_result(ruling.id());
     auto& ids = *match.mutable_in_force();
     if (ids.size() >= max_rulings_in_force)
       ids.erase(ids.begin());

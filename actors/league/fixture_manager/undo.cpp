@@ -20,6 +20,7 @@
 #include "actors/league/season_rules.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/matches/match_rules.hpp"
+#include "messages/league/matches/scorers.hpp"
 #include "messages/runtime/seen_revision.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -179,6 +180,26 @@ Changes answer_to_undo(const state& now, const restored_matches& matches) {
                            {{"count", matches.size()}}));
 }
 
+/// The season does not store scorers, so it tells the statistics which ones come back.
+void restore_scorers(const state& now, const SeasonDecision& taken, decision<event>& result) {
+  for (const auto& earlier : taken.before()) {
+    const auto& present = now.fixtures(static_cast<int>(earlier.number()) - 1);
+    // After a merger the statistics have moved the scorers to the other team themselves.
+    if (taken.ruling().id() == 0 || !earlier.has_score() || !has_same_teams(earlier, present))
+      continue;
+    ScorersUpdate update;
+    update.set_league(now.league());
+    update.set_season(now.season());
+    auto& match = *update.mutable_fixture();
+    match.set_number(earlier.number());
+    match.set_play_off(earlier.play_off());
+    match.set_revision(present.revision() + 1);
+    *match.mutable_score() = earlier.score();
+    update.set_restored_revision(earlier.revision());
+    result.send(std::move(update));
+  }
+}
+
 decided<event> take_back(const state& now, int place, const DecisionUndo& message,
                          const header& head) {
   const auto& reason = message.reason();
@@ -192,6 +213,7 @@ decided<event> take_back(const state& now, int place, const DecisionUndo& messag
   matches = with_later_meetings(now, rules, std::move(matches), head);
   decision<event> result;
   put_back(now, taken.has_rules() ? &taken.rules() : nullptr, matches, reason, result);
+  restore_scorers(now, taken, result);
   event undone;
   undone.set_reason(reason);
   undone.set_undone(static_cast<uint32_t>(place));

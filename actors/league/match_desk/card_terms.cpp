@@ -71,11 +71,13 @@ MatchSheet record_sheet(const MatchDeskState& desk, const DeskMatch& match, Matc
                         const header& head, decision<MatchDeskEvent>& result) {
   MatchDeskEvent event;
   *event.mutable_sheet() = std::move(sheet);
+  auto earlier = match;
+  use_continuing_keys(desk, match, *earlier.mutable_sheet());
   for (const auto away : {false, true})
     if (!head.allows(5))
-      fine_cards_without_ids(desk, match, away, match.sheet(), event.sheet(), result);
-    else if (!keep_cards_without_ids(match, away, *event.mutable_sheet()))
-      give_card_ids(rules_of(desk), match, away, event);
+      fine_cards_without_ids(desk, earlier, away, earlier.sheet(), event.sheet(), result);
+    else if (!keep_cards_without_ids(earlier, away, *event.mutable_sheet()))
+      give_card_ids(rules_of(desk), earlier, away, event);
   return result.record(std::move(event)).events.back().sheet();
 }
 
@@ -87,7 +89,8 @@ std::vector<Money> fines_for_cards(const DeskMatch& match, bool away) {
     if (const auto* terms = terms_of_card(match, card.id()))
       totals[terms->fine().currency()] += terms->fine().minor_units();
     else
-      totals[fine_without_ids(match, away).currency()] = fine_without_ids(match, away).minor_units();
+      totals[fine_without_ids(match, away).currency()]
+        = fine_without_ids(match, away).minor_units();
   }
   std::vector<Money> fines;
   for (const auto& [currency, minor_units] : totals)

@@ -230,9 +230,9 @@ bool is_settled_result(const DeskMatch& before, const Fixture& after) {
 
 void apply_ruled_fixture(const Fixture& fixture, const SeasonRuling& ruling, bool keeps_live_logs,
                          DeskMatch& match) {
-  note_replaced_teams(fixture, match);
   if (ruling.id() == 0)
     return apply_fixture(fixture, keeps_live_logs, match);
+  note_replaced_teams(fixture, match);
   auto all = std::move(*match.mutable_displaced());
   match.clear_displaced();
   const auto before = match;
@@ -243,7 +243,8 @@ void apply_ruled_fixture(const Fixture& fixture, const SeasonRuling& ruling, boo
   if (terms.has_played() && fixture.stage() > 0)
     match.set_took_place(terms.played());
 
-  const auto is_retracted = [&](uint32_t id) { return std::ranges::contains(ruling.retracts(), id); };
+  const auto is_retracted
+    = [&](uint32_t id) { return std::ranges::contains(ruling.retracts(), id); };
   auto latest = before.sheet();
   for (const auto& notes : take_displaced(all, is_retracted)) {
     put_back_arrangements(notes, match);

@@ -38,11 +38,13 @@ uint32_t conceding_ruling(const DeskMatch& match, bool away) {
 auto fines_of_side(const fine_list& incurred, const DeskMatch& match, bool away,
                    FineCause::Offence offence) {
   return incurred | std::views::reverse | std::views::filter([&match, away, offence](auto& x) {
-           return x.cause().offence() == offence && is_on_side(match, away, x.team());
+           return x.cause().offence() == offence
+                  && is_on_side(match, away, x.team(), x.cause().other_team());
          });
 }
 
-void add_due_walkover(const fine_list& incurred, const DeskMatch& match, bool away, fine_list& due) {
+void add_due_walkover(const fine_list& incurred, const DeskMatch& match, bool away,
+                      fine_list& due) {
   if (!has_conceded(match.fixture(), away))
     return;
   for (const auto& x : fines_of_side(incurred, match, away, FineCause::WALKOVER))
@@ -52,7 +54,8 @@ void add_due_walkover(const fine_list& incurred, const DeskMatch& match, bool aw
 
 /// A result was not late if the match turns out not to have been played by that date. A side pays
 /// only for the first deadline that it missed.
-void add_due_lateness(const fine_list& incurred, const DeskMatch& match, bool away, fine_list& due) {
+void add_due_lateness(const fine_list& incurred, const DeskMatch& match, bool away,
+                      fine_list& due) {
   const auto& fixture = match.fixture();
   if (has_any_result(fixture) ? award_of(fixture) != BY_GOALS : !is_scheduled(fixture))
     return;

@@ -16,8 +16,8 @@ inline constexpr int max_refunded_fines = 64;
 void fine_for_late_results(const MatchDeskState& desk, int64_t time_ms, const header& head,
                            decision<MatchDeskEvent>& result);
 
-/// Issues and refunds fines, and sets deadlines, as the events of a decision require. `after` is the
-/// desk after those events.
+/// Issues and refunds fines, and sets deadlines, as the events of a decision require. `after` is
+/// the desk after those events.
 void follow_with_fines(const MatchDeskState& before, const MatchDeskState& after,
                        const header& head, decision<MatchDeskEvent>& made);
 

@@ -12,6 +12,8 @@
 #include "actors/league/match_desk/later_scorers.hpp"
 #include "actors/league/match_desk/live_logs.hpp"
 #include "actors/league/match_desk/match_desk.hpp"
+#include "actors/league/match_desk/match_fines.hpp"
+#include "actors/league/match_desk/match_sides.hpp"
 #include "actors/league/match_desk/named_players.hpp"
 #include "actors/league/match_desk/referee_reports.hpp"
 #include "actors/league/match_desk/served_matches.hpp"
@@ -21,7 +23,6 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/runtime/header.hpp"
 #include "messages/runtime/text.hpp"
-#include "actors/league/match_desk/match_fines.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -334,10 +335,10 @@ void apply_report(const event::Reported& fact, DeskMatch& match) {
   match.clear_problem();
   match.clear_phrase();
   remember_scorers(fact, match);
-  if (fact.referee() ? !fact.account().empty() : !fact.away())
-    match.set_home_reported_for(match.fixture().date());
-  if (fact.referee() ? !fact.account().empty() : fact.away())
-    match.set_away_reported_for(match.fixture().date());
+  if (!fact.date().empty() && (fact.referee() || !fact.away()))
+    match.set_home_reported_for(fact.date());
+  if (!fact.date().empty() && (fact.referee() || fact.away()))
+    match.set_away_reported_for(fact.date());
   auto& side = *(fact.referee() ? match.mutable_referee()
                  : fact.away()  ? match.mutable_away()
                                 : match.mutable_home());
@@ -451,6 +452,8 @@ decided<event> match_desk::decide(const state& now, const ResultReport& message,
     return tl::unexpected{found.error()};
   const auto& match = **found;
   const auto& fixture = match.fixture();
+  if ((!message.cards().empty() || message.without_cards()) && needs_mergers(now, match, head))
+    return wait_for_whole_season(now, waiting_command(number_of<ResultReport>, message, head));
   if (!message.has_score())
     return refuse(INVALID_ARGUMENT,
                   phrase("report.score-missing", "Enter the score for both teams."));
@@ -467,6 +470,8 @@ decided<event> match_desk::decide(const state& now, const ResultReport& message,
   date_report(match, made.away(), head, *made.mutable_report());
   if (head.allows(4))
     *made.mutable_teams() = teams_with_scorers(message);
+  if (head.allows(5))
+    made.set_date(fixture.date());
   decision<event> result;
   if (auto wrong = take_club_cards(now, match, message, head, result))
     return tl::unexpected{*wrong};

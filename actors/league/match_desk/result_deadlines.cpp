@@ -37,10 +37,12 @@ bool extend_after_outage(bool is_extended, const header& head, MatchFines& fines
   return true;
 }
 
-/// A report counts even if a change to the match has discarded it since.
+/// A report counts even if a change to the match has discarded it since. So does the opponents',
+/// once it is about to become the result.
 bool has_reported(const DeskMatch& match, bool away) {
-  return match.has_referee() || (away ? match.has_away() : match.has_home())
-         || (away ? match.away_reported_for() : match.home_reported_for()) >= match.fixture().date();
+  return match.settling() || match.has_referee() || (away ? match.has_away() : match.has_home())
+         || (away ? match.away_reported_for() : match.home_reported_for())
+              >= match.fixture().date();
 }
 
 bool is_fine_about_result(const TeamFine& fine) {

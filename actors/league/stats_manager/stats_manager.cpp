@@ -12,8 +12,8 @@
 
 #include <algorithm>
 #include <map>
-#include <tuple>
 #include <ranges>
+#include <tuple>
 
 namespace touchline::actors {
 

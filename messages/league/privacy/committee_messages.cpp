@@ -83,9 +83,8 @@ bool is_match_work(const message_info& info, const Message& body) {
   if (info.number == number_of<CupUpdate>)
     return sets_only(body, {"league", "season", "format", "revision", "confirm", "preview"});
   if (info.number == number_of<SeasonRestore>)
-    return sets_only(
-      body,
-      {"league", "season", "matches", "revision", "adjustment", "reason", "confirm", "ruling"});
+    return sets_only(body, {"league", "season", "matches", "revision", "adjustment", "reason",
+                            "confirm", "ruling"});
   return std::ranges::count(competition_messages, info.name) > 0;
 }
 

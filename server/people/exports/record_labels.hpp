@@ -17,14 +17,15 @@ inline constexpr auto record_topics = std::to_array<export_label>({
   {"LinedPlayer Appearances CupTiedPlayer", field_name{"person.topic-line-up", "Line-ups"}},
   {"LivePlayer", field_name{"person.topic-live", "Live scores"}},
   {"Goal TopScorer", field_name{"person.topic-goal", "Goals"}},
-  {"Card PlayerSuspend Suspension", field_name{"person.topic-discipline", "Cards and suspensions"}},
+  {"Card EndedExemption PlayerSuspend Suspension",
+   field_name{"person.topic-discipline", "Cards and suspensions"}},
   {"InfoPlayerTransferredIn InfoPlayerTransferredOut PlayerMove PrivacyHandOver TransferOut "
    "TransferProposal TransferPropose TransferRelease",
    field_name{"person.topic-transfer", "Transfers and offers"}},
   {"HiddenPerson PersonHide", field_name{"person.topic-hidden", "Name hidden from the public"}},
-  {"DifferentPeople MergedPerson PersonDistinguish PersonMerge PersonSplit",
+  {"DifferentPeople FirstMerge MergedPerson PersonDistinguish PersonMerge PersonSplit",
    field_name{"person.topic-merge", "Compared or merged with another record"}},
-  {"Appointment Availability AvailabilitySet DeskMatch RefereeAnswer RefereeAppoint",
+  {"Appointment Availability AvailabilitySet DeskMatch DisplacedNotes RefereeAnswer RefereeAppoint",
    field_name{"person.topic-refereeing", "Refereeing"}},
   {"LiveRecord LiveRemove MatchReport Reported ReportedScorers",
    field_name{"person.topic-report", "Match reports"}},
@@ -116,6 +117,8 @@ inline constexpr auto record_fields = std::to_array<record_field>({
    field_name{"person.field-wage-minor-units", "Weekly wage"}},
   {"fee", field_style::amount, field_name{"person.field-fee", "Fee"}},
   {"buys", field_style::mark, field_name{"person.field-buys", "Offer to buy"}},
+  {"is_undo", field_style::mark, field_name{"person.field-is-undo", "Undoes an earlier transfer"}},
+  {"PlayerMove.undone", field_style::mark, field_name{"person.field-undone", "Undone"}},
   {"state", field_style::choice, column_status_words},
   {"kind", field_style::choice, field_name{"person.field-kind", "Type"}},
   {"age", field_style::choice, field_age_words},
@@ -136,8 +139,12 @@ inline constexpr auto record_fields = std::to_array<record_field>({
   {"Suspension.left", field_style::text, column_matches_left_words},
   {"this_competition_only", field_style::mark,
    field_name{"person.field-this-competition-only", "Only in this competition"}},
+  {"seasons_without_team", field_style::text,
+   field_name{"person.field-seasons-without-team", "Seasons without a team"}},
+  {"FirstMerge.time_ms", field_style::time, column_date_words},
   {"was_disputed", field_style::mark,
    field_name{"person.field-was-disputed", "The score was disputed"}},
+  {"accepted_by", field_style::mark, value_accepted_words},
   {"declined_by", field_style::mark, value_refused_words},
   {"add_officials", field_style::mark,
    field_name{"person.field-add-officials", "Added as an official"}},
@@ -180,6 +187,9 @@ inline constexpr std::string_view unshown_fields
     "PushFollow.follow sealed_link signed_in_ms "
     "account_record is_security_notice SignUpConfirm.league_name "
     "chat WebhookPaused.feed WebhookPaused.pause attempt only_if_unused "
+    "DisplacedNotes.grace_ms DisplacedNotes.result_due_ms DisplacedNotes.ruling result_ruling "
+    "ReportedScorers.overruled "
+    "carried_from keep_carried restore_carried team_left "
     "LiveRecord.merge LiveRecord.seen LiveRemove.entry";
 
 } // namespace touchline::people

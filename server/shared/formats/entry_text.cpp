@@ -54,6 +54,12 @@ phrase offence_text(const FineCause& cause, const actors::club_accounts& account
 
 phrase money_entry_text(const MoneyEntry& entry, const Treasury& records,
                         const actors::club_accounts& accounts) {
+  if (const auto number = static_cast<int>(entry.reinstates()); number != 0)
+    return phrase("money.reinstatement", "Reinstatement of {document}",
+                  {{"document", records.entries(number - 1).document()}});
+  if (entry.partial())
+    return phrase("money.partial-reversal", "Partial reversal of {document}",
+                  {{"document", original_entry(entry, records).document()}});
   if (entry.reverses() != 0)
     return with_detail(phrase("money.reversal", "Reversal of {document}",
                               {{"document", original_entry(entry, records).document()}}),

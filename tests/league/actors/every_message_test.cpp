@@ -151,6 +151,7 @@ std::vector<example> league_commands() {
                         + "team: 'ivy' number: 1 score { home: 2 away: 1 } "
                           "goals { team: 'ivy' player: 'Ivo' } "
                           "cards { team: 'ivy' name: 'Ivo' kind: YELLOW }"},
+    {"player.suspend", two_text + "team: 'ivy' name: 'Ivo' matches: 2"},
     {"rollover.confirm", sunday_text},
     short_season("redo", {"fir", "yew"}),
     {"season.close", "league: 'redo' season: '2026-27' how: WITHOUT_RESULT"},

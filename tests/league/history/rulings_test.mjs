@@ -241,8 +241,8 @@ test("a removed result's cards are removed, kept or set aside", async t => {
   }
 });
 
-test("after a merger, a club can remove its duplicate's cards", async t => {
-  const { x } = await leagueWith(t, { red_card_fine: pounds(30) });
+/** Ash FC, who are Ash, win match 13 with a red card. */
+async function addDuplicate(x) {
   await x.post(`/v1/leagues/${x.key}.1/teams`, { team: 'ash-fc', name: 'Ash FC' });
   const listed = (await x.matches(1)).map(({ number, round, date, time, home, away }) => {
     return { number, round, date, time, home, away };
@@ -255,12 +255,34 @@ test("after a merger, a club can remove its duplicate's cards", async t => {
   await x.change(13, { date: inDays(0) });
   await x.report('ash-fc', 13, { cards: [card('RED', 'Ann', 'ash-fc')] });
   await x.enter(13, win);
+}
+
+test("after a merger, a club can remove its duplicate's cards", async t => {
+  const { x } = await leagueWith(t, { red_card_fine: pounds(30) });
+  await addDuplicate(x);
   const merge = () => x.post('merges', { team: 'ash', duplicate: 'ash-fc' });
   await x.restores(merge, 'TEAMS_MERGED');
   await merge();
   assert.equal((await x.desk()).sheets[0].cards[0].team, 'ash');
   await x.report('ash', 13, { without_cards: true });
   assert.deepEqual([(await x.desk()).sheets[0].cards, await x.owed()], [[], {}]);
+});
+
+test("decision.undo restores a match's scorers, and whatever a first result changed", async t => {
+  const { x } = await leagueWith(t);
+  const scorers = async () => (await x.get(`${x.at(1)}/stats`)).top_scorers.map(y => y.player);
+  await x.enter(1, win);
+  for (const player of ['Ann', 'Bea']) await x.correct(1, win, { goals: [{ team: 'ash', player }] });
+  await x.remove(1);
+  for (const expected of [['Bea'], ['Ann'], []]) {
+    await x.post('undo', { number: 1 });
+    assert.deepEqual(await scorers(), expected);
+  }
+  await x.change(2, { postponed: true });
+  await x.enter(2, { award: 'TO_HOME' });
+  await x.post('undo', { number: 2 });
+  const { state, postponed_from } = (await x.matches(1))[1];
+  assert.deepEqual([state, postponed_from], ['POSTPONED', sunday(0)]);
 });
 
 test('undoing a granted request opens it again', async t => {
@@ -309,6 +331,9 @@ test('what was decided without rulings keeps its fines, and can be undone', asyn
   await x.restores(() => x.remove(1), 'RESULT_REMOVED');
   await x.change(2, { date: sunday(9) });
   await x.setRules({ walkover_fine: pounds(40), yellow_card_fine: pounds(8) });
+  const merged = (await leagueWith(t, { red_card_fine: pounds(30) }, old)).x;
+  await addDuplicate(merged);
+  await merged.post('merges', { team: 'ash', duplicate: 'ash-fc' });
 
   await old.command('upgrade', 'finish');
   await old.node.kill();
@@ -325,6 +350,10 @@ test('what was decided without rulings keeps its fines, and can be undone', asyn
   assert.equal((await x.matches(1))[1].date, sunday(0));
   const moved = (await x.history('MATCH_MOVED')).at(-1);
   assert.deepEqual([moved.ruling, moved.state], [0, 'UNDONE']);
+
+  await merged.owes({ Ashford: 30 });
+  await merged.report('ash', 13, { without_cards: true });
+  await merged.owes({});
 
   // Release 0.4.0 itself fined this walkover.
   const [demo, money] = ['/v1/leagues/millbrook.1/seasons/2026-27', '/v1/pyramids/millbrook/money'];

@@ -155,8 +155,9 @@ test('withdrawn fines are reinstated after their league has been downloaded and 
   const before = await x.invoices();
   await x.step('DELETE', `${x.at(1)}/results/1`);
   await x.undo('FINE');
-  await site.command('download', x.key, 'saved.touchline');
-  await site.command('load', 'saved.touchline', '--replace', '--yes');
+  const file = `${site.node.folder}/saved.touchline`;
+  await site.command('download', x.key, file);
+  await site.command('load', file, '--replace', '--yes');
   assert.deepEqual(await x.owed(), {});
   await x.undo('FINE');
   await x.undo('RESULT_REMOVED');

@@ -256,7 +256,7 @@ test('a referee learns that their score is disputed, and what the league decides
   const { entries } = await x.op('GET', `/v1/pyramids/${x.key}/seasons/now/history`);
   const { undo } = entries.find(y => y.undo);
   await x.op(undo.method, undo.path, JSON.parse(undo.body));
-  await becomes(x.outcome, ['1-0 OVERRULED']);
+  await becomes(x.outcome, ['1-0 DISPUTED']);
   await becomes(x.goals, ashScorers('Ada', 'Bea'));
 });
 

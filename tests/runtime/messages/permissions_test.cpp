@@ -369,6 +369,7 @@ const std::vector<expected_row> table{
   {"division.configure", {}},
   {"desk.link", {}},
   {"desk.share", {}},
+  {"desk.carry", {}},
   {"team.linkmove", {}},
   {"info.timezoneset", {}},
   {"team.cups", {}},

@@ -145,7 +145,6 @@ public:
   std::vector<std::string> scorers;
   /// What the desk sent to that of the next season, to clubs, and to those who look at line-ups.
   std::vector<DeskUpdate> inherited;
-  std::vector<PlayerSuspend> suspended_on;
   std::vector<TeamFine> fines;
   std::vector<LineUpPublish> published;
 
@@ -169,8 +168,8 @@ private:
       answers_[head.id] = {made.error().code, made.error().text, {}};
       return;
     }
-    if constexpr (std::is_same_v<Context, actors::fixture_manager>)
-      actors::fixture_manager::add_consequences(state, head, *made);
+    if constexpr (requires { Context::add_consequences(state, head, *made); })
+      Context::add_consequences(state, head, *made);
     for (auto& fact : made->events)
       Context::apply(state, fact);
     if (!made->deferred)
@@ -200,8 +199,6 @@ private:
       pass<actors::match_desk, DeskNews>(desk, x);
     if (x.number == number_of<DeskUpdate>)
       inherited.push_back(static_cast<const DeskUpdate&>(*x.body));
-    if (x.number == number_of<PlayerSuspend>)
-      suspended_on.push_back(static_cast<const PlayerSuspend&>(*x.body));
     if (x.number == number_of<TeamFine>)
       fines.push_back(static_cast<const TeamFine&>(*x.body));
     if (x.number == number_of<LineUpPublish>)
