@@ -2,6 +2,7 @@
 import { anyDate, anyMatch, anyScore, playedMatch, scheduledMatch, unplayedMatch } from '../choices.mjs';
 import { invariant } from '../findings.mjs';
 import { cup } from '../league.mjs';
+import { addDays } from '../model/dates.mjs';
 import { isOpen, pairKey, teamsOf } from '../model/matches.mjs';
 import { differences, only } from '../model/values.mjs';
 import { forMatchWork, sendAs } from './roles.mjs';
@@ -13,9 +14,19 @@ const leavesOthersAlone = invariant('a change leaves other matches alone');
 /** A level knock-out match is refused without a shoot-out, and any other match with one. */
 const endings = [{}, { shootout_home: 4, shootout_away: 3 }];
 
+/** A second leg or a replay must follow the earlier matches of its tie. */
+function anyDateFor(league, key, { stage, tie, leg }) {
+  const isEarlier = x => x.stage === stage && x.tie === tie && x.leg < leg && x.state !== 'VOID' && x.date;
+  const earlier = key === cup && tie > 0 ? league.matches(cup).filter(isEarlier) : [];
+  return [anyDate(league), ...earlier.map(x => addDays(x.date, 1))].sort().at(-1);
+}
+
 /** The fields of a result that identify its match, with a date if the match needs one. */
-function playedOn(league, { number, date, state }) {
-  return { number, date: date && state !== 'ABANDONED' ? '' : anyDate(league) };
+function playedOn(league, key, match) {
+  return {
+    number: match.number,
+    date: match.date && match.state !== 'ABANDONED' ? '' : anyDateFor(league, key, match)
+  };
 }
 
 /**
@@ -50,7 +61,7 @@ export async function enterScore(league, chosen, method = 'POST') {
   const scorers = league.players(match.home).slice(0, Math.min(score.home, league.random.below(3)));
   const goals = scorers.map(x => ({ team: x.team, player: x.name }));
   for (const ending of endings.slice(0, key === cup || match.play_off ? 2 : 1)) {
-    const body = { ...playedOn(league, match), score: { ...score, ...ending }, goals };
+    const body = { ...playedOn(league, key, match), score: { ...score, ...ending }, goals };
     if (await changeMatch(league, chosen, [method, '/results', body], { state: 'PLAYED', score })) return true;
   }
   return false;
@@ -59,7 +70,7 @@ export async function enterScore(league, chosen, method = 'POST') {
 /** Enters a result for each of `matches`, and reads only after the last. */
 export async function playOpenMatches(league, key, matches = league.matches(key)) {
   for (const match of matches.filter(isOpen)) {
-    const [played, score] = [playedOn(league, match), anyScore(league)];
+    const [played, score] = [playedOn(league, key, match), anyScore(league)];
     for (const ending of endings) {
       const body = { ...played, score: { ...score, ...ending } };
       if ((await league.client.call('POST', league.path(key, '/results'), body)).ok) break;
@@ -108,7 +119,7 @@ async function removeResult(league) {
 function abandon(league) {
   const chosen = unplayedMatch(league);
   const abandoned = league.random.pick(['STANDS', 'TO_BE_REPLAYED']);
-  const body = { ...playedOn(league, chosen.match), score: { home: 1, away: 0 }, abandoned };
+  const body = { ...playedOn(league, chosen.key, chosen.match), score: { home: 1, away: 0 }, abandoned };
   return changeMatch(league, chosen, ['POST', '/results', body], body.date ? {} : { state: 'ABANDONED' });
 }
 
