@@ -104,12 +104,13 @@ void check_matches_fit_bracket(lone_cup& cup) {
 bool take_next_step(lone_cup& cup) {
   for (const auto fixtures = cup.state.fixtures(); const auto& x : fixtures)
     if (is_open(x) && !is_struck(cup.state.rules(), x))
-      for (const auto* score : {" score { home: 9 }", " score { away: 9 }"})
-        if (cup
-              .send<ResultCreate>("date: '2027-01-01' number: " + std::to_string(x.number())
-                                  + score)
-              .empty())
+      for (const auto* score : {" score { home: 9 }", " score { away: 9 }"}) {
+        // A first leg must not be dated after its second.
+        const std::string date = x.leg() < 2 ? "2026-10-01" : "2027-01-01";
+        const auto match = "date: '" + date + "' number: " + std::to_string(x.number());
+        if (cup.send<ResultCreate>(match + score).empty())
           return true;
+      }
   return cup.send<CupDraw>().empty();
 }
 
