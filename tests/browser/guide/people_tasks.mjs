@@ -93,6 +93,7 @@ test('a match is awarded', async () => {
     Team: 'Oakwood',
     Match: { index: 1 },
     'Awarded to': 'Oakwood',
+    'Was the match played?': 'Yes, it was played',
     'Goals for the winner': '0',
     Reason: 'Opponents fielded a suspended player'
   });

@@ -74,7 +74,7 @@ test('a referee records a match, partly offline, while a visitor watches', async
   await visitor.getByText('Full time, unconfirmed').waitFor({ state: 'detached' });
   await becomes(async () => (await x.op('GET', x.at('/goals'))).matches[0]?.goals.map(y => y.minute), [12, 58]);
   const [card] = (await x.desk(x.first)).sheets[0].cards;
-  assert.deepEqual(card, { ...playerOf('birch', 3), team: 'birch', kind: 'YELLOW', minute: 30 });
+  assert.deepEqual(card, { ...playerOf('birch', 3), team: 'birch', kind: 'YELLOW', minute: 30, id: 1 });
 });
 
 test('live scorers and cards reach the reports when the league enters the result first', async t => {
