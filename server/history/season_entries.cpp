@@ -1,8 +1,8 @@
 // The entries of a division's season, and the commands that undo them.
 #include "actors/league/cups/cup_model.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
+#include "actors/league/fixture_manager/invariants/season_barriers.hpp"
 #include "actors/league/fixture_manager/rulings.hpp"
-#include "actors/league/fixture_manager/season_invariants.hpp"
 #include "actors/league/fixture_manager/undo.hpp"
 #include "actors/league/stats_manager/stats_manager.pb.h"
 #include "messages/league/matches/match_desk.hpp"

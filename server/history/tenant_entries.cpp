@@ -1,8 +1,8 @@
 // The entries about a tenant's teams, players, money, accounts and public pages and about a
 // division's match desk, and the commands that undo them.
 #include "actors/league/match_desk/desk_reports.hpp"
+#include "actors/league/match_desk/fines/tariff.hpp"
 #include "actors/league/match_desk/match_desk.hpp"
-#include "actors/league/match_desk/tariff.hpp"
 #include "actors/league/referee_manager/referee_manager.hpp"
 #include "actors/league/revisions.hpp"
 #include "actors/league/site/site.hpp"

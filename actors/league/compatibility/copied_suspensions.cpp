@@ -1,6 +1,6 @@
 #include "actors/league/compatibility/copied_suspensions.hpp"
 
-#include "actors/league/match_desk/carried_suspensions.hpp"
+#include "actors/league/match_desk/carried/suspension_parts.hpp"
 #include "messages/league/matches/match_sheets.hpp"
 
 #include <algorithm>

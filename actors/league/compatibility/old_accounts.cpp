@@ -1,6 +1,7 @@
 #include "actors/league/compatibility/old_accounts.hpp"
 
 #include "actors/league/treasury/club_accounts.hpp"
+#include "actors/league/treasury/write_offs.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -24,30 +25,6 @@ bool is_refund_of(const MoneyEntry& refund, const MoneyEntry& fine, const Treasu
          && entry_amount(refund) == -entry_amount(fine) && a.offence() == b.offence()
          && a.league() == b.league() && a.season() == b.season() && a.number() == b.number()
          && is_same_or_merged(fine.parts(0).team(), refund.parts(0).team(), records);
-}
-
-void replace_team_write_offs(const MoneyEntry& charge, const MoneyEntry::Part& charged,
-                             bookkeeper& books) {
-  auto credit = std::min(charged.amount(), -books.balance(charged.team(), charge.currency()));
-  for (auto number = static_cast<uint32_t>(books.records().entries_size());
-       credit > 0 && number > charge.entry(); --number) {
-    const auto& old = books.entry(number);
-    const auto share = std::ranges::find(old.parts(), charged.team(), &MoneyEntry::Part::team);
-    if (old.kind() != MoneyEntry::WRITE_OFF || !is_in_force(old)
-        || old.currency() != charge.currency() || share == old.parts().end())
-      continue;
-    const auto released = std::min(credit, -share->amount());
-    credit -= released;
-    auto reduced = old;
-    reduced.clear_date();
-    add_part(reduced, charged.team(), released);
-    auto& parts = *reduced.mutable_parts();
-    if (const auto at = std::ranges::find(parts, 0, &MoneyEntry::Part::amount); at != parts.end())
-      parts.erase(at);
-    books.enter(books.opposite_of(old));
-    if (!parts.empty())
-      books.enter(std::move(reduced));
-  }
 }
 
 } // namespace
@@ -85,13 +62,8 @@ void refund_by_amount(const TeamFine& refund, bookkeeper& books) {
   }
   event.set_fine_withdrawn(fine->entry());
   if (fine->reversed_by() == 0)
-    books.reverse(*fine, {});
+    reverse_entry(*fine, {}, books);
   books.record(std::move(event));
-}
-
-void replace_write_offs(const MoneyEntry& charge, bookkeeper& books) {
-  for (const auto& part : charge.parts())
-    replace_team_write_offs(charge, part, books);
 }
 
 } // namespace touchline::actors

@@ -12,8 +12,4 @@ const MoneyEntry* fine_with_amount_of(const TeamFine& refund, const Treasury& re
 /// Before revision 5: ends the proposal, or reverses the invoice, that has a refund's amount.
 void refund_by_amount(const TeamFine& refund, bookkeeper& books);
 
-/// Before revision 5: replaces write-offs with smaller ones if reversing `charge` has left a team
-/// in credit.
-void replace_write_offs(const MoneyEntry& charge, bookkeeper& books);
-
 } // namespace touchline::actors

@@ -1,8 +1,8 @@
 #include "actors/league/compatibility/old_card_fines.hpp"
 
 #include "actors/league/match_desk/desk_reports.hpp"
+#include "actors/league/match_desk/fines/tariff.hpp"
 #include "actors/league/match_desk/match_sides.hpp"
-#include "actors/league/match_desk/tariff.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -3,7 +3,7 @@
 #include "actors/league/cups/cup_view.hpp"
 #include "actors/league/cups/tie_refusal.hpp"
 #include "actors/league/fixture_manager/imported_rules.hpp"
-#include "actors/league/fixture_manager/leg_order.hpp"
+#include "actors/league/fixture_manager/invariants/leg_order.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/season_phrases.hpp"

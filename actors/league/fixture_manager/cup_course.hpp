@@ -3,7 +3,7 @@
 
 #include "actors/league/cups/cup_model.hpp"
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
-#include "actors/league/fixture_manager/season_change.hpp"
+#include "actors/league/fixture_manager/invariants/season_change.hpp"
 #include "touchline/entity.hpp"
 
 #include <cstdint>

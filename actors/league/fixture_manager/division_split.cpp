@@ -176,10 +176,6 @@ decided<event> split_division(const state& now, const standings& table, decision
   return result;
 }
 
-bool has_split_already(const SeasonRules& rules) {
-  return rules.has_split() && !rules.groups().empty();
-}
-
 std::optional<refusal> check_returning_teams(const state& now, const SeasonRules& rules) {
   if (rules.groups().empty())
     return std::nullopt;

@@ -16,9 +16,6 @@ decided<FixtureManagerEvent> split_division(
   const FixtureManagerState& now, const google::protobuf::RepeatedPtrField<Standing>& table,
   decision<FixtureManagerEvent> result);
 
-/// Whether the sections of a split have been formed.
-bool has_split_already(const SeasonRules& rules);
-
 /// Refuses `rules` that bring back a team which had left when the sections or groups were formed.
 std::optional<refusal> check_returning_teams(const FixtureManagerState& now,
                                              const SeasonRules& rules);

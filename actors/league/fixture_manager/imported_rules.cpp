@@ -1,6 +1,6 @@
 #include "actors/league/fixture_manager/imported_rules.hpp"
 
-#include "actors/league/fixture_manager/division_split.hpp"
+#include "actors/league/fixture_manager/split_state.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #include "actors/league/fixture_manager/meeting_facts.hpp"
 
 #include "actors/league/compatibility/old_meetings.hpp"
-#include "actors/league/fixture_manager/division_split.hpp"
+#include "actors/league/fixture_manager/split_state.hpp"
 #include "actors/league/match_values.hpp"
 #include "messages/league/matches/match_rules.hpp"
 

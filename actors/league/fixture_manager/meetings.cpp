@@ -2,10 +2,10 @@
 
 #include "actors/league/cups/cup_model.hpp"
 #include "actors/league/fixture_manager/departures.hpp"
-#include "actors/league/fixture_manager/division_split.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
 #include "actors/league/fixture_manager/meeting_facts.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
+#include "actors/league/fixture_manager/split_state.hpp"
 #include "actors/league/match_values.hpp"
 #include "messages/league/matches/match_rules.hpp"
 

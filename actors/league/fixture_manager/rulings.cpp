@@ -1,6 +1,5 @@
 #include "actors/league/fixture_manager/rulings.hpp"
 
-#include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/ruling_ids.hpp"
 #include "messages/runtime/event_checks.hpp"
 
@@ -14,6 +13,12 @@ namespace {
 
 /// More than the changes that a calendar can undo.
 constexpr int max_ruled_schedule_parts = 64;
+
+/// The granted requests that an undo can open again, the newest ones.
+constexpr int max_ruled_grants = 128;
+
+/// Well above the fixtures and play-offs of the largest season.
+constexpr size_t max_ruled_match_number = 65'536;
 
 bool is_part_of_ruling(const FixtureManagerEvent& x) {
   return x.has_result() || x.has_changed() || x.has_play_off_round() || x.has_ruled()
@@ -125,7 +130,7 @@ void apply_grant(const FixtureManagerEvent& event, SeasonRulings& rulings) {
     return x.request().request() == event.requested().request();
   };
   grants.erase(std::remove_if(grants.begin(), grants.end(), is_earlier), grants.end());
-  if (grants.size() >= max_kept_requests)
+  if (grants.size() >= max_ruled_grants)
     grants.erase(grants.begin());
   auto& grant = *grants.Add();
   grant.set_ruling(event.granted_by());
@@ -213,8 +218,7 @@ void apply_ruling(const FixtureManagerEvent& event, FixtureManagerState& season)
       ids.erase(std::remove_if(ids.begin(), ids.end(), is_retracted), ids.end());
     }
   for (const auto number : ruling.matches()) {
-    // Play-offs follow the longest fixture list.
-    while (rulings.matches_size() < size_in_event(number, size_t{2} * max_fixtures))
+    while (rulings.matches_size() < size_in_event(number, max_ruled_match_number))
       rulings.add_matches();
     auto& match = *rulings.mutable_matches(static_cast<int>(number) - 1);
     if (is_first_result(event, season))

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
-#include "actors/league/fixture_manager/season_change.hpp"
+#include "actors/league/fixture_manager/invariants/season_change.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "touchline/entity.hpp"
 

@@ -1,7 +1,5 @@
 #include "actors/league/match_desk/departed_teams.hpp"
 
-#include "actors/league/match_desk/desk_links.hpp"
-
 #include <algorithm>
 #include <set>
 
@@ -36,6 +34,12 @@ std::vector<DepartedTeams::Team> teams_that_left(const MatchDeskState& desk) {
         && !std::ranges::contains(left, team, &DepartedTeams::Team::team))
       left.emplace_back().set_team(team);
   return left;
+}
+
+const std::string* division_after_move(const MatchDeskState& desk, const std::string& team) {
+  const auto& all = desk.link().moved_teams();
+  const auto at = std::ranges::find(all, team, &MovedTeam::team);
+  return at == all.end() || at->divisions().empty() ? nullptr : &*at->divisions().rbegin();
 }
 
 } // namespace touchline::actors

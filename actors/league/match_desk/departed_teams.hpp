@@ -15,4 +15,8 @@ const std::string& continuing_team(const MatchDeskState& desk, const std::string
 /// season but take no part in this one. Empty for a cup.
 std::vector<DepartedTeams::Team> teams_that_left(const MatchDeskState& desk);
 
+/// The key of the division that a team is in now, if it has moved to or from the desk's division
+/// during the season. Otherwise null.
+const std::string* division_after_move(const MatchDeskState& desk, const std::string& team);
+
 } // namespace touchline::actors

@@ -2,7 +2,8 @@
 
 #include "actors/league/mail_alerts.hpp"
 #include "actors/league/match_copies.hpp"
-#include "actors/league/match_desk/carried_suspensions.hpp"
+#include "actors/league/match_desk/carried/carried_suspensions.hpp"
+#include "actors/league/match_desk/carried/suspension_parts.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
 #include "actors/league/match_desk/referee_reports.hpp"
 #include "actors/league/match_desk/suspensions.hpp"

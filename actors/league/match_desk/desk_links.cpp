@@ -1,6 +1,6 @@
 #include "actors/league/match_desk/desk_links.hpp"
 
-#include "actors/league/match_desk/carried_suspensions.hpp"
+#include "actors/league/match_desk/carried/carried_suspensions.hpp"
 #include "actors/league/match_desk/departed_teams.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
 #include "actors/league/match_desk/served_matches.hpp"
@@ -233,12 +233,6 @@ void merge_changes(const SharedRecord& changes, SharedRecord& record) {
 
 bool has_links(const DeskLink& link) {
   return !link.cups().empty() || !link.moved_teams().empty();
-}
-
-const std::string* division_after_move(const MatchDeskState& desk, const std::string& team) {
-  const auto& all = desk.link().moved_teams();
-  const auto at = std::ranges::find(all, team, &MovedTeam::team);
-  return at == all.end() || at->divisions().empty() ? nullptr : &*at->divisions().rbegin();
 }
 
 SharedRecord discipline_record(const MatchDeskState& desk) {

@@ -16,10 +16,6 @@ namespace touchline::actors {
 /// Whether a desk.link links its receiver to anything.
 bool has_links(const DeskLink& link);
 
-/// The key of the division that a team is in now, if it has moved to or from the desk's division
-/// during the season. Otherwise null.
-const std::string* division_after_move(const MatchDeskState& desk, const std::string& team);
-
 /// The cup that a desk belongs to. Null for a division's desk.
 const EnteredCup* own_cup(const MatchDeskState& desk);
 

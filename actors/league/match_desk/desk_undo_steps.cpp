@@ -1,5 +1,5 @@
 // A match desk's answers to the steps of rollover.undo.
-#include "actors/league/match_desk/carried_suspensions.hpp"
+#include "actors/league/match_desk/carried/carried_suspensions.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
 #include "actors/league/match_desk/match_desk.hpp"
 #include "messages/league/competitions/divisions.hpp"

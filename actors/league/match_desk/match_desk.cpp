@@ -4,7 +4,8 @@
 #include "actors/league/calendar.hpp"
 #include "actors/league/local_date.hpp"
 #include "actors/league/match_desk/age_checks.hpp"
-#include "actors/league/match_desk/carried_suspensions.hpp"
+#include "actors/league/match_desk/carried/carried_suspensions.hpp"
+#include "actors/league/match_desk/carried/suspension_parts.hpp"
 #include "actors/league/match_desk/desk_alerts.hpp"
 #include "actors/league/match_desk/desk_commands.hpp"
 #include "actors/league/match_desk/desk_line_ups.hpp"
@@ -15,15 +16,15 @@
 #include "actors/league/match_desk/eligibility.hpp"
 #include "actors/league/match_desk/ended_exemptions.hpp"
 #include "actors/league/match_desk/fair_play.hpp"
+#include "actors/league/match_desk/fines/match_fines.hpp"
+#include "actors/league/match_desk/fines/tariff.hpp"
 #include "actors/league/match_desk/later_scorers.hpp"
 #include "actors/league/match_desk/line_up_exchange.hpp"
 #include "actors/league/match_desk/live_logs.hpp"
-#include "actors/league/match_desk/match_fines.hpp"
 #include "actors/league/match_desk/next_season.hpp"
 #include "actors/league/match_desk/referee_reports.hpp"
 #include "actors/league/match_desk/registrations.hpp"
 #include "actors/league/match_desk/served_matches.hpp"
-#include "actors/league/match_desk/tariff.hpp"
 #include "actors/league/match_desk/yellow_cards.hpp"
 #include "actors/league/match_values.hpp"
 #include "actors/league/people/person_index.hpp"
@@ -46,6 +47,8 @@ namespace {
 
 using event = MatchDeskEvent;
 using state = MatchDeskState;
+
+static_assert(max_carried_matches <= max_suspended_matches);
 
 std::optional<phrase> check_word(const std::string& reason) {
   auto length = count_code_points(reason);
@@ -404,11 +407,15 @@ void take_registration(const Registration& x, state& now) {
 /// Records what suspensions need to know about new results. `next` is the state after the news.
 void note_results(const state& before, const DeskNews& news, const header& head, state& next,
                   decision<event>& result) {
-  for (const auto& fixture : news.fixtures())
-    if (auto note = note_for_result(before, news, fixture, head.time_ms)) {
+  for (const auto& fixture : news.fixtures()) {
+    if (reinstates_result(news.ruling(), match_or_none(before, fixture.number()), fixture))
+      continue;
+    const auto& terms = terms_for_match(news.ruling(), fixture.number());
+    if (auto note = note_for_result(before, fixture, terms, head.time_ms, news.time_zone())) {
       *result.events.emplace_back().mutable_result_noted() = std::move(*note);
       match_desk::apply(next, result.events.back());
     }
+  }
 }
 
 /// Drops the reports that an undo has brought back, if they would only enter the same result again.

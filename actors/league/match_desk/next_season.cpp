@@ -2,6 +2,7 @@
 
 #include "actors/league/age_limits.hpp"
 #include "actors/league/compatibility/copied_suspensions.hpp"
+#include "actors/league/match_desk/departed_teams.hpp"
 #include "actors/league/match_desk/desk_links.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
 #include "actors/league/match_desk/suspensions.hpp"

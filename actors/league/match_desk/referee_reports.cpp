@@ -1,7 +1,7 @@
 #include "actors/league/match_desk/referee_reports.hpp"
 
 #include "actors/league/compatibility/old_states.hpp"
-#include "actors/league/match_desk/card_terms.hpp"
+#include "actors/league/match_desk/fines/card_terms.hpp"
 #include "actors/league/match_desk/match_sides.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/privacy/shown_people.hpp"

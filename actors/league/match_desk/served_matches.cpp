@@ -2,7 +2,6 @@
 
 #include "actors/league/local_date.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
-#include "actors/league/match_desk/displaced_notes.hpp"
 
 namespace touchline::actors {
 
@@ -61,12 +60,11 @@ bool has_any_result(const Fixture& match) {
   return match.has_score() || match.has_former_score();
 }
 
-std::optional<ResultNote> note_for_result(const MatchDeskState& desk, const DeskNews& news,
-                                          const Fixture& told, int64_t time_ms) {
+std::optional<ResultNote> note_for_result(const MatchDeskState& desk, const Fixture& told,
+                                          const SeasonRuling::Terms& terms, int64_t time_ms,
+                                          std::string_view time_zone) {
   const auto& before = match_or_none(desk, told.number());
-  if (reinstates_result(news.ruling(), before, told))
-    return std::nullopt;
-  if (const auto& terms = terms_for_match(news.ruling(), told.number()); terms.has_played())
+  if (terms.has_played())
     return note_as_stated(desk, before, terms.played());
   // Removing a withdrawn team's result makes the match a walkover in the same step. A desk from
   // before 0.4.0 learns of an earlier walkover's cause without a new revision.
@@ -79,7 +77,7 @@ std::optional<ResultNote> note_for_result(const MatchDeskState& desk, const Desk
   note.set_unserved(unserved_in(desk, before, told));
   // A desk that is only now learning its season cannot tell when the result was entered.
   if (told.date().empty() && desk.known())
-    note.set_date(local_date(time_ms, news.time_zone()));
+    note.set_date(local_date(time_ms, time_zone));
   if (note.ByteSizeLong() == 0)
     return std::nullopt;
   note.set_number(told.number());

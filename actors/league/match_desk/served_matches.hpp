@@ -18,8 +18,9 @@ Award award_of(const Fixture& match);
 
 /// What the desk must remember about a match that it is told of, if anything. The result of a match
 /// without a date takes the date of `time_ms`.
-std::optional<ResultNote> note_for_result(const MatchDeskState& desk, const DeskNews& news,
-                                          const Fixture& told, int64_t time_ms);
+std::optional<ResultNote> note_for_result(const MatchDeskState& desk, const Fixture& told,
+                                          const SeasonRuling::Terms& terms, int64_t time_ms,
+                                          std::string_view time_zone);
 
 /// A match as suspensions see it, without its cards and its phase. A corrected score changes
 /// nothing here, so it is not sent to other desks.

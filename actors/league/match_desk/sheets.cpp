@@ -1,13 +1,13 @@
 // What leagues keep of a match besides its result, if they want to: who played, and cards with
 // what follows from them.
 #include "actors/league/match_desk/age_checks.hpp"
-#include "actors/league/match_desk/card_terms.hpp"
 #include "actors/league/match_desk/club_cards.hpp"
 #include "actors/league/match_desk/desk_commands.hpp"
 #include "actors/league/match_desk/desk_line_ups.hpp"
 #include "actors/league/match_desk/desk_links.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
 #include "actors/league/match_desk/eligibility.hpp"
+#include "actors/league/match_desk/fines/card_terms.hpp"
 #include "actors/league/match_desk/later_scorers.hpp"
 #include "actors/league/match_desk/line_up_exchange.hpp"
 #include "actors/league/match_desk/match_desk.hpp"

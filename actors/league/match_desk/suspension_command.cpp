@@ -1,6 +1,7 @@
 // player.suspend: the league imposes, changes or lifts a suspension.
 #include "actors/league/local_date.hpp"
-#include "actors/league/match_desk/carried_suspensions.hpp"
+#include "actors/league/match_desk/carried/carried_suspensions.hpp"
+#include "actors/league/match_desk/carried/suspension_parts.hpp"
 #include "actors/league/match_desk/departed_teams.hpp"
 #include "actors/league/match_desk/desk_commands.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"

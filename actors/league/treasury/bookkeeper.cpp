@@ -1,13 +1,11 @@
 #include "actors/league/treasury/bookkeeper.hpp"
 
 #include "actors/league/calendar.hpp"
-#include "actors/league/compatibility/old_accounts.hpp"
 #include "actors/league/league_values.hpp"
 #include "actors/league/local_date.hpp"
 #include "actors/league/team_manager/team_limits.hpp"
 #include "actors/league/treasury/club_accounts.hpp"
 #include "actors/league/treasury/treasury_limits.hpp"
-#include "actors/league/treasury/write_offs.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/event_checks.hpp"
 
@@ -310,18 +308,6 @@ MoneyEntry bookkeeper::opposite_of(const MoneyEntry& entry) const {
       charge.set_amount(-charge.amount());
   }
   return opposite;
-}
-
-void bookkeeper::reverse(const MoneyEntry& entry, const std::string& reason) {
-  if (entry.kind() == MoneyEntry::WRITE_OFF)
-    cancel_partial_reversals(entry, *this);
-  auto opposite = opposite_of(entry);
-  opposite.set_title(reason);
-  const auto reversal = enter(std::move(opposite));
-  if (head_.allows(5))
-    release_write_offs(entry, reversal, *this);
-  else
-    replace_write_offs(entry, *this);
 }
 
 void bookkeeper::reinstate(const MoneyEntry& charge) {

@@ -65,9 +65,6 @@ public:
   /// The entry that would reverse `entry` today.
   MoneyEntry opposite_of(const MoneyEntry& entry) const;
 
-  /// Reverses an entry that is in force. A charge takes its part of any write-offs with it.
-  void reverse(const MoneyEntry& entry, const std::string& reason);
-
   /// Reverses the reversal of a charge, and whatever followed from that reversal.
   void reinstate(const MoneyEntry& charge);
 

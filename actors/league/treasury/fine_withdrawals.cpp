@@ -2,6 +2,7 @@
 
 #include "actors/league/compatibility/old_accounts.hpp"
 #include "actors/league/treasury/club_accounts.hpp"
+#include "actors/league/treasury/write_offs.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -114,7 +115,7 @@ void withdraw_fine(const TeamFine& refund, bookkeeper& books) {
     const auto& invoice = books.entry(withdrawn.entry());
     withdrawn.set_waived(invoice.reversed_by() != 0);
     if (!withdrawn.waived())
-      books.reverse(invoice, {});
+      reverse_entry(invoice, {}, books);
   } else if (!withdrawn.has_proposal()) {
     withdrawn.set_entry(books.enter(entry_of_fine(refund)));
   }
@@ -132,7 +133,7 @@ bool reinstate_fine(const TeamFine& fine, bookkeeper& books) {
       continue;
     if (entry_amount(entry) < 0) {
       if (entry.reversed_by() == 0)
-        books.reverse(entry, {});
+        reverse_entry(entry, {}, books);
     } else if (!withdrawn.has_proposal() && !withdrawn.waived()) {
       books.reinstate(entry);
       if (fine.undoes() == 0)

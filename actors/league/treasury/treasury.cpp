@@ -6,6 +6,7 @@
 #include "actors/league/treasury/money_checks.hpp"
 #include "actors/league/treasury/payment_reminders.hpp"
 #include "actors/league/treasury/treasury_limits.hpp"
+#include "actors/league/treasury/write_offs.hpp"
 
 #include <algorithm>
 
@@ -82,7 +83,7 @@ void enter_carried_balance(const MoneyCarry& carry, bookkeeper& books) {
     for (const auto& x : books.records().entries())
       if (x.source_entry() == carry.source_entry() && is_in_force(x) && entry_amount(x) == -amount
           && x.currency() == carry.amount().currency() && x.parts(0).team() == carry.team())
-        return books.reverse(x, {});
+        return reverse_entry(x, {}, books);
   auto entry = entry_for(MoneyEntry::CARRIED, carry.team(), carry.amount());
   entry.set_due(carry.due());
   entry.set_source_entry(carry.source_entry());
@@ -189,7 +190,7 @@ decided<TreasuryEvent> treasury::decide(const state& present, const MoneyReverse
   if (auto wrong = check_entry_note(message.reason()))
     return refuse(INVALID_ARGUMENT, *wrong);
   bookkeeper books{present, head};
-  books.reverse(*entry, message.reason());
+  reverse_entry(*entry, message.reason(), books);
   books.report_reversal(*entry, true);
   auto result = books.finish();
   if (result)

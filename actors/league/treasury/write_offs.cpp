@@ -1,5 +1,6 @@
 #include "actors/league/treasury/write_offs.hpp"
 
+#include "actors/league/compatibility/old_write_offs.hpp"
 #include "actors/league/treasury/club_accounts.hpp"
 
 #include <algorithm>
@@ -62,6 +63,38 @@ int64_t release_old_write_off(const MoneyEntry& write_off, const std::string& te
   add_part(release, team, amount);
   enter_release(std::move(release), books);
   return amount;
+}
+
+/// Reverses the parts of write-offs that belong to a charge, which `reversal` has just reversed.
+void release_write_offs(const MoneyEntry& charge, uint32_t reversal, bookkeeper& books) {
+  const auto write_offs = entries_after(charge, books, [&charge](const MoneyEntry& x) {
+    return x.kind() == MoneyEntry::WRITE_OFF && is_in_force(x) && x.currency() == charge.currency();
+  });
+  std::map<std::string, int64_t> released;
+  for (const auto* write_off : write_offs) {
+    auto release = empty_release(*write_off, reversal, books);
+    for (const auto& part : write_off->parts())
+      for (const auto& named : part.charges())
+        if (named.entry() == charge.entry()) {
+          add_part(release, part.team(), -named.amount());
+          (*release.mutable_parts()->rbegin()->add_charges() = named).set_amount(-named.amount());
+          released[part.team()] -= named.amount();
+        }
+    enter_release(std::move(release), books);
+  }
+  for (const auto& part : charge.parts()) {
+    const auto& team = part.team();
+    auto credit = std::min(part.amount() - released[team], -books.balance(team, charge.currency()));
+    for (const auto* write_off : std::views::reverse(write_offs))
+      if (credit > 0 && write_off->parts(0).charges().empty())
+        credit -= release_old_write_off(*write_off, team, credit, reversal, books);
+  }
+}
+
+/// Restores a write-off's whole amount, so that its reversal can be the exact opposite.
+void cancel_partial_reversals(const MoneyEntry& write_off, bookkeeper& books) {
+  for (const auto* partial : partial_reversals_of(write_off, books))
+    books.enter(books.opposite_of(*partial));
 }
 
 } // namespace
@@ -131,34 +164,16 @@ void charge_index::divide_by_due_date(MoneyEntry& write_off, const ClubBalance& 
     }
 }
 
-void release_write_offs(const MoneyEntry& charge, uint32_t reversal, bookkeeper& books) {
-  const auto write_offs = entries_after(charge, books, [&charge](const MoneyEntry& x) {
-    return x.kind() == MoneyEntry::WRITE_OFF && is_in_force(x) && x.currency() == charge.currency();
-  });
-  std::map<std::string, int64_t> released;
-  for (const auto* write_off : write_offs) {
-    auto release = empty_release(*write_off, reversal, books);
-    for (const auto& part : write_off->parts())
-      for (const auto& named : part.charges())
-        if (named.entry() == charge.entry()) {
-          add_part(release, part.team(), -named.amount());
-          (*release.mutable_parts()->rbegin()->add_charges() = named).set_amount(-named.amount());
-          released[part.team()] -= named.amount();
-        }
-    enter_release(std::move(release), books);
-  }
-  for (const auto& part : charge.parts()) {
-    const auto& team = part.team();
-    auto credit = std::min(part.amount() - released[team], -books.balance(team, charge.currency()));
-    for (const auto* write_off : std::views::reverse(write_offs))
-      if (credit > 0 && write_off->parts(0).charges().empty())
-        credit -= release_old_write_off(*write_off, team, credit, reversal, books);
-  }
-}
-
-void cancel_partial_reversals(const MoneyEntry& write_off, bookkeeper& books) {
-  for (const auto* partial : partial_reversals_of(write_off, books))
-    books.enter(books.opposite_of(*partial));
+void reverse_entry(const MoneyEntry& entry, const std::string& reason, bookkeeper& books) {
+  if (entry.kind() == MoneyEntry::WRITE_OFF)
+    cancel_partial_reversals(entry, books);
+  auto opposite = books.opposite_of(entry);
+  opposite.set_title(reason);
+  const auto reversal = books.enter(std::move(opposite));
+  if (books.head().allows(5))
+    release_write_offs(entry, reversal, books);
+  else
+    replace_write_offs(entry, books);
 }
 
 } // namespace touchline::actors

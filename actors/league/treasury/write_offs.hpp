@@ -41,10 +41,7 @@ private:
   std::map<std::pair<std::string, std::string>, std::map<uint32_t, int64_t>> amounts_;
 };
 
-/// Reverses the parts of write-offs that belong to a charge, which `reversal` has just reversed.
-void release_write_offs(const MoneyEntry& charge, uint32_t reversal, bookkeeper& books);
-
-/// Restores a write-off's whole amount, so that its reversal can be the exact opposite.
-void cancel_partial_reversals(const MoneyEntry& write_off, bookkeeper& books);
+/// Reverses an entry that is in force. A charge takes its part of any write-offs with it.
+void reverse_entry(const MoneyEntry& entry, const std::string& reason, bookkeeper& books);
 
 } // namespace touchline::actors

@@ -1,13 +1,13 @@
 // What every match must be like. The rules about what can still change are in season_barriers.cpp.
-#include "actors/league/fixture_manager/season_invariants.hpp"
+#include "actors/league/fixture_manager/invariants/season_invariants.hpp"
 
 #include "actors/league/cups/cup_model.hpp"
 #include "actors/league/fixture_manager/cup_course.hpp"
 #include "actors/league/fixture_manager/imported_rules.hpp"
-#include "actors/league/fixture_manager/leg_order.hpp"
+#include "actors/league/fixture_manager/invariants/leg_order.hpp"
+#include "actors/league/fixture_manager/invariants/season_barriers.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
 #include "actors/league/fixture_manager/meetings.hpp"
-#include "actors/league/fixture_manager/season_barriers.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/scorers.hpp"
 #include "actors/league/season_phrases.hpp"

@@ -1,9 +1,9 @@
-#include "actors/league/match_desk/card_terms.hpp"
+#include "actors/league/match_desk/fines/card_terms.hpp"
 
 #include "actors/league/compatibility/old_card_fines.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
+#include "actors/league/match_desk/fines/tariff.hpp"
 #include "actors/league/match_desk/match_sides.hpp"
-#include "actors/league/match_desk/tariff.hpp"
 #include "messages/league/privacy/folded_name.hpp"
 
 #include <algorithm>

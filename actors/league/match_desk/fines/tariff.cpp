@@ -1,4 +1,4 @@
-#include "actors/league/match_desk/tariff.hpp"
+#include "actors/league/match_desk/fines/tariff.hpp"
 
 #include "actors/league/match_desk/desk_reports.hpp"
 #include "actors/league/match_desk/match_sides.hpp"

@@ -1,4 +1,4 @@
-#include "actors/league/fixture_manager/leg_order.hpp"
+#include "actors/league/fixture_manager/invariants/leg_order.hpp"
 
 #include "actors/league/fixture_manager/imported_rules.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"

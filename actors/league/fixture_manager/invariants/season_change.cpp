@@ -1,4 +1,4 @@
-#include "actors/league/fixture_manager/season_change.hpp"
+#include "actors/league/fixture_manager/invariants/season_change.hpp"
 
 #include "actors/league/fixture_manager/season_course.hpp"
 

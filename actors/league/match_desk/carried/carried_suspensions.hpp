@@ -12,15 +12,6 @@ namespace touchline::actors {
 /// Applies desk.carry.
 void store_carried(const DeskCarry& carry, MatchDeskState& desk);
 
-/// Whether two carried suspensions name the same match or decision of an earlier season.
-bool have_common_origin(const Suspension& a, const Suspension& b);
-
-/// Whether both are for the same key or, without keys, for the same name in the same team.
-bool are_for_same_player(const Suspension& a, const Suspension& b);
-
-/// Adds one unserved suspension to another. The sum applies as widely as the wider of them.
-void add_to_suspension(const Suspension& part, Suspension& sum);
-
 /// The league's decisions and the carried suspensions, each for the team that continues after any
 /// merger. A player's suspensions from before the season's first match become one.
 std::vector<Suspension> imposed_and_carried(const MatchDeskState& desk);

@@ -1,9 +1,9 @@
-#include "actors/league/match_desk/result_deadlines.hpp"
+#include "actors/league/match_desk/fines/result_deadlines.hpp"
 
 #include "actors/league/calendar.hpp"
 #include "actors/league/local_date.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
-#include "actors/league/match_desk/tariff.hpp"
+#include "actors/league/match_desk/fines/tariff.hpp"
 #include "messages/league/matches/match_rules.hpp"
 
 #include <algorithm>

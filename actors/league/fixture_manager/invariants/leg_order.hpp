@@ -2,7 +2,7 @@
 // replay. Part of `check_invariants`.
 #pragma once
 
-#include "actors/league/fixture_manager/season_change.hpp"
+#include "actors/league/fixture_manager/invariants/season_change.hpp"
 #include "touchline/entity.hpp"
 
 #include <optional>

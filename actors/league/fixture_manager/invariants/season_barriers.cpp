@@ -1,4 +1,4 @@
-#include "actors/league/fixture_manager/season_barriers.hpp"
+#include "actors/league/fixture_manager/invariants/season_barriers.hpp"
 
 #include "actors/league/compatibility/old_meetings.hpp"
 #include "actors/league/fixture_manager/departures.hpp"
@@ -6,7 +6,7 @@
 #include "actors/league/fixture_manager/play_offs.hpp"
 #include "actors/league/fixture_manager/rulings.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
-#include "actors/league/fixture_manager/season_invariants.hpp"
+#include "actors/league/fixture_manager/split_state.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "messages/league/matches/match_rules.hpp"
 

@@ -1,12 +1,12 @@
-#include "actors/league/match_desk/match_fines.hpp"
+#include "actors/league/match_desk/fines/match_fines.hpp"
 
 #include "actors/league/compatibility/old_card_fines.hpp"
-#include "actors/league/match_desk/card_terms.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
+#include "actors/league/match_desk/fines/card_terms.hpp"
+#include "actors/league/match_desk/fines/result_deadlines.hpp"
+#include "actors/league/match_desk/fines/tariff.hpp"
 #include "actors/league/match_desk/match_sides.hpp"
-#include "actors/league/match_desk/result_deadlines.hpp"
 #include "actors/league/match_desk/served_matches.hpp"
-#include "actors/league/match_desk/tariff.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/matches/match_sheets.hpp"
 

@@ -2,7 +2,7 @@
 // barrier. Part of `check_invariants`.
 #pragma once
 
-#include "actors/league/fixture_manager/season_change.hpp"
+#include "actors/league/fixture_manager/invariants/season_change.hpp"
 #include "touchline/entity.hpp"
 
 #include <optional>
@@ -17,5 +17,8 @@ std::optional<refusal> check_match_barriers(const season_change& change, const F
 
 /// The league matches cannot be resumed once the play-offs have been played.
 refusal play_offs_prevent_reopening();
+
+/// Why a change from before a division's split, or the one that caused it, cannot be undone.
+phrase split_prevents_undo(const FixtureManagerState& season);
 
 } // namespace touchline::actors

@@ -1,7 +1,7 @@
 // The one check that every decision about a season's matches or rules must pass, including an undo.
 #pragma once
 
-#include "actors/league/fixture_manager/season_change.hpp"
+#include "actors/league/fixture_manager/invariants/season_change.hpp"
 #include "touchline/entity.hpp"
 
 #include <optional>
@@ -15,8 +15,5 @@ namespace touchline::actors {
 /// `go_on` calls this before it adds a decision's consequences. Those can still be refused, if they
 /// would change a cup's bracket or who qualified for the play-offs.
 std::optional<refusal> check_invariants(const season_change& change);
-
-/// Why a change from before a division's split, or the one that caused it, cannot be undone.
-phrase split_prevents_undo(const FixtureManagerState& season);
 
 } // namespace touchline::actors
