@@ -268,7 +268,7 @@ test('a result is taken back, and matches are awarded, broken off and corrected'
   await tap('Cancel');
   await match(wrong, x => x.state === 'ABANDONED');
   await fromMenu(absent, 'Walkover');
-  await fill({ award: `${nameOf(absent.home)} (home walkover)` });
+  await fill({ award: `${nameOf(absent.home)} (home walkover)`, played: 'false' });
   await tap('Award match');
   await match(absent, x => x.score.award === 'TO_HOME');
   await fromMenu(foggy, 'Correct result');

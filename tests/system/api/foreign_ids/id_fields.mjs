@@ -41,7 +41,8 @@ const otherTexts = words(`
   cell grid own_team profile rename row status
   phone started_ms
   bank_details bank_line date_order due payment_link
-  group reverse sort`);
+  group reverse sort
+  carried_from`);
 
 /** A shirt number counts within the team that the request names. */
 const otherNumbers = words(`
