@@ -16,7 +16,7 @@ import { HistoryEntry, readHistory } from '../history/history_entry.js';
 import { line, matchesOf, outcomeOf, titleOf } from '../fixtures/league_matches.js';
 import { readLeagueSeason } from '../signed_in/league_season.js';
 import { MergerForm, WithdrawalForm } from './leaving_forms.js';
-import { teamNameIn } from './suspended_namesake.js';
+import { teamNameIn } from './former_teams.js';
 import { texts } from './texts/discipline.js';
 import { administers, managedCompetitions } from '../signed_in/committee.js';
 import { countsInTable } from '../shared/result_rules.js';

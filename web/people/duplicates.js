@@ -4,7 +4,8 @@ import { read } from '../components/data.js';
 import { a, Component, div, h2, p, section, strong } from '../components/elements.js';
 import { pyramidOf } from '../shared/route.js';
 import { birthday } from '../shared/words.js';
-import { decide, playerAddress } from './person_requests.js';
+import { decide } from '../signed_in/person_decisions.js';
+import { playerAddress } from './person_requests.js';
 import { texts } from './texts/persons.js';
 
 export const readDuplicates = where =>

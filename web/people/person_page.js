@@ -7,7 +7,8 @@ import { toLeague } from '../shared/route.js';
 import { birthday, versus } from '../shared/words.js';
 import { copyChoices, namesakeWarning } from './mentions.js';
 import { PeopleSearch, personDetail } from './people_search.js';
-import { decide, Loading, personAddress, personPath } from './person_requests.js';
+import { decide } from '../signed_in/person_decisions.js';
+import { Loading, personAddress, personPath } from './person_requests.js';
 import { saveFile, transfer } from '../signed_in/save_file.js';
 import { texts } from './texts/persons.js';
 

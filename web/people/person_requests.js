@@ -1,10 +1,8 @@
 // Requests about people. They read a whole league, so they are made on demand, and never saved offline.
 import { Component } from '../components/elements.js';
-import { pyramidFor, pyramidPath, refreshLeague } from '../shared/league_data.js';
-import { ask } from '../signed_in/outbox.js';
+import { pyramidFor, pyramidPath } from '../shared/league_data.js';
+import { askAboutPeople } from '../signed_in/person_decisions.js';
 import { pyramidOf, toLeague } from '../shared/route.js';
-
-const timeout = 120000;
 
 export const personPath = (where, id) => /** @type {const} */ (`${pyramidPath(where)}people/${encodeURIComponent(id)}`);
 
@@ -14,20 +12,6 @@ export const personAddress = (where, id, ...more) => toLeague(where, 'people', '
 export function playerAddress(where, key) {
   const own = pyramidOf(where.league);
   return personAddress(where, own === pyramidFor(where) ? key : `${own}~${key}`);
-}
-
-/** @param {object} [body] Without it, the request is a GET. */
-export const askAboutPeople = (path, body) => ask({ method: body ? 'POST' : 'GET', path, body, timeout });
-
-/**
- * Records that two player keys or accounts are one person, or two.
- * @param {'merges' | 'distinctions'} decision
- */
-export async function decide(decision, pyramid, person, other) {
-  const path = /** @type {const} */ (`/v1/pyramids/${encodeURIComponent(pyramid)}/identities/${decision}`);
-  const outcome = await askAboutPeople(path, { person, other });
-  refreshLeague();
-  return outcome;
 }
 
 /** A component whose state has a `source`, as `instead` takes it. */

@@ -9,7 +9,8 @@ import { ask } from '../signed_in/outbox.js';
 import { toLeague } from '../shared/route.js';
 import { Form } from '../signed_in/forms.js';
 import { pyramidPath } from '../signed_in/league_season.js';
-import { askAboutPeople, personAddress } from './person_requests.js';
+import { askAboutPeople } from '../signed_in/person_decisions.js';
+import { personAddress } from './person_requests.js';
 import { texts } from './texts/retention.js';
 
 const monthsInYear = 12;

@@ -10,7 +10,7 @@ import { today } from '../signed_in/weeks.js';
 import { leaguePath } from '../shared/route.js';
 import { birthday } from '../shared/words.js';
 import { Form } from '../signed_in/forms.js';
-import { SuspendedNamesake } from '../discipline/suspended_namesake.js';
+import { SuspendedNamesake } from './suspended_namesake.js';
 import { line } from '../fixtures/league_matches.js';
 import { texts } from './texts/registrations.js';
 

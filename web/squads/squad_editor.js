@@ -23,7 +23,7 @@ import { today } from '../signed_in/weeks.js';
 import { birthday } from '../shared/words.js';
 import { amountField, fromMinorUnits, toMinorUnits } from '../signed_in/amounts.js';
 import { Form, openAfterSave } from '../signed_in/forms.js';
-import { SuspendedNamesake } from '../discipline/suspended_namesake.js';
+import { SuspendedNamesake } from './suspended_namesake.js';
 import { checkRoom } from '../quotas/room.js';
 import { pyramidOf } from '../shared/route.js';
 import { readSquad } from './pasted_squad.js';

@@ -2,22 +2,14 @@
 import { action, buttonRow, problem } from '../components/controls.js';
 import { read } from '../components/data.js';
 import { Component, div, p } from '../components/elements.js';
-import { decide } from '../people/person_requests.js';
+import { teamNameIn } from '../discipline/former_teams.js';
+import { texts } from '../discipline/texts/discipline.js';
 import { pyramidOf } from '../shared/route.js';
-import { readTeam } from '../signed_in/catalogue.js';
 import { administers } from '../signed_in/committee.js';
 import { deskOf } from '../signed_in/desk.js';
 import { divisionsOf, readLeagueSeason } from '../signed_in/league_season.js';
-import { comparableName } from '../squads/pasted_squad.js';
-import { texts } from './texts/discipline.js';
-
-/**
- * A team that left in an earlier season is not in this season's list.
- * @param {import('../signed_in/league_season.js').DivisionView} division
- * @param {string} team
- */
-export const teamNameIn = (division, team) =>
-  division.names.get(team) ?? readTeam(division.where, team).data?.name ?? team;
+import { decide } from '../signed_in/person_decisions.js';
+import { comparableName } from './pasted_squad.js';
 
 function areMarkedDifferent(where, keys) {
   const known = read(`/v1/pyramids/${encodeURIComponent(pyramidOf(where.league))}/identities`).data;
