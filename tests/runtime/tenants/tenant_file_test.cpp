@@ -433,7 +433,7 @@ BOOST_FIXTURE_TEST_CASE(a_journal_cannot_refer_to_another_league, trading_server
   expect_refusal(with_reply(number_of<TransferReserve>), "refers to \"fr\"");
 
   // As another message's reply, the field is unknown. The workflow must not read it.
-  BOOST_TEST_REQUIRE(fresh.load(with_reply(number_of<TransferConfirm>)) == "");
+  BOOST_TEST_REQUIRE(fresh.load(with_reply(number_of<TransferList>)) == "");
   BOOST_TEST(fresh.access().settle(30'000));
   const auto letters = fresh.access().store().dead_letters("", 2).value();
   BOOST_TEST(letters.at(0).bytes.find("reply to another type of message") != std::string::npos);
