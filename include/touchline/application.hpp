@@ -16,7 +16,16 @@ namespace touchline {
 
 struct effect_attempt;
 
-/// How an effect runs. The limits apply to each node.
+/// At most so many attempts of an effect start in any period, in the whole cluster.
+struct effect_rate {
+  /// 0 is no limit.
+  uint32_t attempts = 0;
+  std::chrono::milliseconds period = std::chrono::seconds{1};
+  /// Fields of the request, such as "{courier}". Each value then has the rate to itself.
+  std::string_view key = {};
+};
+
+/// How an effect runs. Except for `rate`, the limits apply to each node.
 struct effect_options {
   /// Attempts at the same time, each on a thread of its own: 1 to 1,024.
   uint32_t concurrency = 8;
@@ -28,9 +37,14 @@ struct effect_options {
   /// After so many attempts on one leader, the call ends with DEADLINE_EXCEEDED. 0 is no limit.
   uint32_t max_attempts = 0;
   /// While so many calls are pending, a new one is refused with OVERLOADED and does not run.
-  uint32_t max_pending = 100'000;
+  uint32_t max_pending = 1'000'000;
   /// Whether it may run after a restore without an operator's consent.
   bool is_safe_to_repeat = false;
+  /// Such as {5, 1s}. Calls wait for their turn, oldest first.
+  effect_rate rate = {};
+  /// Fields of the request, such as "{parcel}/{courier}". Calls with the same values get the same
+  /// `idempotency_key`, whoever makes them and whenever. By default each call has its own.
+  std::string_view key = {};
 };
 
 /// A setting that effects can read.
@@ -44,6 +58,9 @@ struct setting_options {
 /// What a schedule does about runs that were due while the cluster was down.
 enum class missed_runs : uint8_t { run_once, skip };
 
+/// How long the cancellation of a `workflow_for` waits for open calls and children.
+inline constexpr std::chrono::milliseconds default_cancel_timeout = std::chrono::seconds{30};
+
 /// How a workflow ends.
 struct workflow_options {
   /// It is cancelled when it has run for this long.
@@ -52,6 +69,9 @@ struct workflow_options {
   std::chrono::milliseconds expire_after = no_timeout;
   /// The message that cancels it, as `number_of<Message>`. Operators can cancel any workflow.
   uint32_t cancelled_by = 0;
+  /// How long a cancellation waits for open calls and children, before it abandons them. The
+  /// default is `default_cancel_timeout` for a `workflow_for`, and `no_timeout` for a `workflow`.
+  std::optional<std::chrono::milliseconds> cancel_timeout = {};
 };
 
 /// Threads with a queue, on each gateway. Give slow queries a pool of their own, so that they do
@@ -102,7 +122,10 @@ struct effect_definition {
 
   uint32_t number = 0;
   function run;
+  /// Its two keys are empty, because their text may not outlive the registration.
   effect_options options;
+  std::string key = {};
+  std::string rate_key = {};
 };
 
 template <class Message, class Function>
@@ -133,6 +156,10 @@ struct schedule_definition {
   std::string time_zone;
   missed_runs missed = missed_runs::run_once;
 };
+
+/// Defined in touchline/service.hpp.
+template <class Entity>
+struct service_adapter;
 
 /// Defined in touchline/workflow.hpp.
 template <class Function>
@@ -169,6 +196,9 @@ inline constexpr uint32_t touchline_0_3 = 3;
 /// The runtime revision of Touchline 0.4.
 inline constexpr uint32_t touchline_0_4 = 4;
 
+/// The runtime revision of Touchline 0.5.
+inline constexpr uint32_t touchline_0_5 = 5;
+
 /// Describes an application. A process runs one.
 class application {
 public:
@@ -177,10 +207,13 @@ public:
   /// can never change.
   application(std::string name, message_catalogue messages) : parts_{std::move(name), messages} {}
 
-  /// Adds an entity type; see touchline/entity.hpp.
+  /// Adds an entity type; see touchline/service.hpp, and touchline/entity.hpp for the long form.
   template <class Entity>
   application& entity() {
-    parts_.kinds.push_back(actors::kind_of_context<Entity>());
+    if constexpr (requires { typename Entity::touchline_service; })
+      parts_.kinds.push_back(detail::service_adapter<Entity>::kind());
+    else
+      parts_.kinds.push_back(actors::kind_of_context<Entity>());
     return *this;
   }
 
@@ -192,11 +225,20 @@ public:
     return *this;
   }
 
+  /// The same, with the kind that receives the workflow's first message.
+  template <auto Function>
+  application& workflow(const workflow_options& options = {}) {
+    return workflow<Function>(std::string{}, options);
+  }
+
   /// Adds the function for a message whose mode is EFFECT; see touchline/effect.hpp.
   template <class Message, class Function>
   application& effect(Function function, const effect_options& options = {}) {
-    parts_.effects.push_back(
-      {number_of<Message>, detail::erase_effect_type<Message>(std::move(function)), options});
+    parts_.effects.push_back({number_of<Message>,
+                              detail::erase_effect_type<Message>(std::move(function)), options,
+                              std::string{options.key}, std::string{options.rate.key}});
+    auto& stored = parts_.effects.back().options;
+    stored.key = stored.rate.key = {};
     return *this;
   }
 
