@@ -1,21 +1,25 @@
 // Workflows: coroutines that survive restarts, failover and upgrades.
 //
-//   task<> book(workflow<Booking>& w, Hold hold) { ... co_await w.call(...); ... }
-//   app.workflow<book>("booking");
+//   task<> book(workflow_for<Hold>& w, Hold hold) { ... co_await w.call(...); ... }
+//   app.workflow<book>();
 //
-// Of the messages whose receiver is "booking", `Hold` starts a workflow, reads return its status
-// (`Booking`), and the others are signals. The function is run again from its start whenever the
-// workflow is loaded, with the recorded results, so it must be deterministic like `decide`. Its
-// destructors run whenever the workflow is unloaded. See docs/developer/workflows.md.
+// `Hold` starts a workflow. Of the other messages with the same receiver, reads return its status,
+// and the rest are signals. The function is run again from its start whenever the workflow is
+// loaded, with the recorded results, so it must be deterministic like `decide`. Its destructors run
+// whenever the workflow is unloaded. See docs/developer/workflows.md.
 #pragma once
 
+#include "touchline/detail/coroutine_parameters.hpp"
 #include "touchline/task.hpp"
+#include "touchline/workflow_handles.hpp"
 
 #include <algorithm>
 #include <chrono>
+#include <concepts>
 #include <stdexcept>
 #include <string>
 #include <tuple>
+#include <type_traits>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -30,52 +34,7 @@ inline constexpr size_t max_workflow_journal_bytes = size_t{4} << 20;
 inline constexpr size_t max_waiting_signals = 1'000;
 inline constexpr size_t max_waiting_signal_bytes = size_t{1} << 20;
 
-/// A signal, or nothing after a timeout. The sender of a SYNCHRONOUS one waits until it is
-/// answered, or the workflow ends.
-template <class Message>
-class received {
-public:
-  received() = default;
-
-  /// For the runtime.
-  explicit received(actors::workflow_request request)
-    : index_{request.index},
-      account_{std::move(request.account)} {
-    message_.ParseFromString(request.body);
-  }
-
-  explicit operator bool() const noexcept { return index_ != 0; }
-
-  /// These throw after a timeout.
-  const Message& operator*() const { return checked().message_; }
-  const Message* operator->() const { return &checked().message_; }
-
-  /// The account that sent it; empty if nobody was signed in.
-  const std::string& account() const noexcept { return account_; }
-
-  void answer(const reply_of<Message>& reply = {}) const {
-    actors::workflow_context::current().answer(checked().index_, {OK, {}}, &reply);
-  }
-
-  /// Refuses the signal. The workflow continues.
-  void refuse(refusal why) const {
-    actors::workflow_context::current().answer(checked().index_, std::move(why), nullptr);
-  }
-  void refuse(ErrorCode code, phrase text) const { refuse(refusal{code, std::move(text)}); }
-
-private:
-  const received& checked() const {
-    if (index_ == 0)
-      throw std::logic_error{"A signal is used although waiting for it timed out."};
-    return *this;
-  }
-
-  size_t index_ = 0;
-  Message message_;
-  std::string account_;
-};
-
-/// What a workflow can do. `Status` is the reply of its reads.
+/// What every workflow can do. `Status` is the reply of its reads. New code takes a `workflow_for`.
 template <class Status = google::protobuf::Empty>
 class workflow {
 public:
@@ -88,11 +47,7 @@ public:
   template <class Message>
   task<result_of_call<Message>> call(Message message,
                                      std::optional<std::chrono::milliseconds> timeout = {}) {
-    return detail::polled_task<result_of_call<Message>>(
-      [step = context_.call(outgoing(std::move(message)), timeout)] {
-        const auto& result = *step;
-        return result ? std::optional{result->template parsed<Message>()} : std::nullopt;
-      });
+    return detail::task_of_call<Message>(context_.call(outgoing(std::move(message)), timeout));
   }
 
   /// Sends a message or runs an effect, without waiting for its result.
@@ -223,12 +178,15 @@ public:
   /// When the workflow last woke up, in milliseconds since 1970. A replay gets the same value.
   int64_t now_ms() const { return context_.now_ms(); }
 
-private:
+protected:
   template <class Message>
   static outgoing_message outgoing(Message message) {
     return {number_of<Message>, std::make_shared<const Message>(std::move(message))};
   }
 
+  actors::workflow_context& context() const noexcept { return context_; }
+
+private:
   static task<> end_of(actors::step_result sleep) {
     return detail::polled_task<void>(
       [step = std::move(sleep)] { return *step ? std::optional{std::monostate{}} : std::nullopt; });
@@ -251,29 +209,156 @@ private:
   actors::workflow_context& context_;
 };
 
+/// The workflow that the message `Start` begins. Its status is the reply of `Start` by default.
+///
+/// After a failure or a cancellation, it waits for open calls and children only for
+/// `workflow_options::cancel_timeout`. A call may have taken effect even if it is then abandoned,
+/// so add its compensation before it.
+template <class Start, class Status = reply_of<Start>>
+class workflow_for : public workflow<Status> {
+public:
+  using workflow<Status>::workflow;
+  using workflow<Status>::all;
+  using workflow<Status>::any;
+
+  /// Like `call`, but the result is the reply, and a refusal fails the workflow.
+  template <std::derived_from<google::protobuf::Message> Message>
+  task<reply_of<Message>> require(Message message,
+                                  std::optional<std::chrono::milliseconds> timeout = {}) {
+    return require(this->call(std::move(message), timeout));
+  }
+
+  /// The same for a call that has begun, a child, or a coroutine of your own.
+  template <class T>
+  task<T> require(task<tl::expected<T, refusal>> step) {
+    auto result = co_await step;
+    if (!result) {
+      this->fail(std::move(result.error()));
+      co_await detail::endless_task();
+    }
+    if constexpr (!std::is_void_v<T>)
+      co_return std::move(*result);
+  }
+
+  // -- children -----------------------------------------------------------------------------------
+
+  /// Starts the workflow that `message` begins, as a child. It is cancelled if this workflow fails,
+  /// is cancelled or passes its deadline, and goes on if this workflow completes.
+  template <class Message>
+  child_workflow<Message> start(Message message) {
+    return child_workflow<Message>{
+      this->context().start_child(this->outgoing(std::move(message)), false)};
+  }
+
+  /// Starts a child that goes on whatever happens to this workflow, which does not wait for it
+  /// either, unless it is awaited.
+  template <class Message>
+  child_workflow<Message> start_detached(Message message) {
+    return child_workflow<Message>{
+      this->context().start_child(this->outgoing(std::move(message)), true)};
+  }
+
+  template <class Message>
+  auto all(const std::vector<child_workflow<Message>>& children) {
+    return all(std::vector<task<result_of_call<Message>>>(children.begin(), children.end()));
+  }
+
+  template <class Message>
+  auto any(const std::vector<child_workflow<Message>>& children) {
+    return any(std::vector<task<result_of_call<Message>>>(children.begin(), children.end()));
+  }
+
+  // -- answering and ending -----------------------------------------------------------------------
+
+  /// Answers the message that started the workflow, which is otherwise answered at the end.
+  template <class Reply = reply_of<Start>>
+  void answer(const Reply& reply = {}) {
+    static_assert(std::same_as<Reply, reply_of<Start>>,
+                  "The workflow answers with another type than the reply of its first message. "
+                  "Change one of them.");
+    workflow<Status>::answer(reply);
+  }
+
+  /// Like `workflow::compensate`. With the result, the compensation can be run early or withdrawn.
+  template <class Message>
+  compensation_handle<Message> compensate(Message message) {
+    auto undo = this->outgoing(std::move(message));
+    const auto number = this->context().compensate(undo);
+    return {number, std::move(undo)};
+  }
+
+  /// Like `workflow::restart`.
+  void restart(Start message) { workflow<Status>::restart(std::move(message)); }
+
+  // -- ids and random numbers ---------------------------------------------------------------------
+  // They depend only on the application's name, the workflow's address and the place among its
+  // steps. A replay, a restore and a rerun get the same values, and others can predict them.
+
+  /// A UUID of version 4, in lower case.
+  std::string uuid() {
+    const auto high = this->context().random_bits();
+    return detail::uuid_of(high, this->context().random_bits());
+  }
+
+  /// A number from 0 up to, but not including, 1.
+  double random() { return static_cast<double>(this->context().random_bits() >> 11U) * 0x1p-53; }
+
+  /// A whole number from `low` to `high`, including both. Throws if `high` is less than `low`.
+  template <std::integral Number>
+  Number random(Number low, std::type_identity_t<Number> high) {
+    if (high < low)
+      throw std::logic_error{"The upper limit of `random` is less than the lower one."};
+    const auto first = static_cast<uint64_t>(low);
+    return static_cast<Number>(
+      first + detail::random_up_to(this->context(), static_cast<uint64_t>(high) - first));
+  }
+};
+
+namespace detail {
+
+template <class Start, class Status>
+inline constexpr bool checks_parameters<workflow_for<Start, Status>> = true;
+
+template <class Status, class Handle, class Start>
+actors::entity_kind kind_of_function(task<> (*function)(Handle&, Start), std::string name,
+                                     const workflow_options& options) {
+  const auto begin = [function](actors::workflow_context& runtime, const std::string& bytes) {
+    Start start;
+    start.ParseFromString(bytes);
+    const auto handle = std::make_shared<Handle>(runtime);
+    return actors::started_workflow{handle, function(*handle, std::move(start)).state()};
+  };
+  return actors::kind_of_workflow({std::move(name), number_of<Start>, Start::descriptor(),
+                                   &Status::default_instance(), options, begin});
+}
+
 template <class Function>
-struct detail::workflow_adapter {
+struct workflow_adapter {
   static actors::entity_kind kind(Function, const std::string&, const workflow_options&) {
     static_assert(sizeof(Function) == 0,
                   "A workflow must take its message by value, because it outlives the call. "
-                  "Declare it as: task<> name(workflow<Status>& w, Message start)");
+                  "Declare it as: task<> name(workflow_for<Message>& w, Message start)");
     return {};
   }
 };
 
 template <class Status, std::derived_from<google::protobuf::Message> Start>
-struct detail::workflow_adapter<task<> (*)(workflow<Status>&, Start)> {
+struct workflow_adapter<task<> (*)(workflow<Status>&, Start)> {
   static actors::entity_kind kind(task<> (*function)(workflow<Status>&, Start), std::string name,
                                   const workflow_options& options) {
-    const auto begin = [function](actors::workflow_context& runtime, const std::string& bytes) {
-      Start start;
-      start.ParseFromString(bytes);
-      const auto handle = std::make_shared<workflow<Status>>(runtime);
-      return actors::started_workflow{handle, function(*handle, std::move(start)).state()};
-    };
-    return actors::kind_of_workflow(
-      {std::move(name), number_of<Start>, &Status::default_instance(), options, begin});
+    return kind_of_function<Status>(function, std::move(name), options);
   }
 };
+
+template <class Status, std::derived_from<google::protobuf::Message> Start>
+struct workflow_adapter<task<> (*)(workflow_for<Start, Status>&, Start)> {
+  static actors::entity_kind kind(task<> (*function)(workflow_for<Start, Status>&, Start),
+                                  std::string name, workflow_options options) {
+    options.cancel_timeout = options.cancel_timeout.value_or(default_cancel_timeout);
+    return kind_of_function<Status>(function, std::move(name), options);
+  }
+};
+
+} // namespace detail
 
 } // namespace touchline

@@ -1,6 +1,6 @@
-// How a workflow's definition meets the catalogue.
+#include "actors/runtime/workflows/workflow_check.hpp"
+
 #include "actors/runtime/entities/entity.hpp"
-#include "actors/runtime/workflows/workflow_entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/workflows.hpp"
 #include "touchline/options.pb.h"
@@ -61,6 +61,10 @@ std::optional<std::string> check_workflow(const entity_kind& kind) {
   if (options.deadline.count() <= 0 || options.expire_after.count() < 0)
     return fmt::format(R"(The workflow "{}" needs a `deadline` above zero, and an `expire_after` )"
                        "that is not negative. Leave them out for none.",
+                       kind.name);
+  if (options.cancel_timeout.value_or(no_timeout).count() < 0)
+    return fmt::format(R"(The workflow "{}" has a negative `cancel_timeout`. Use `no_timeout` to )"
+                       "wait for ever.",
                        kind.name);
   return std::nullopt;
 }

@@ -1,22 +1,63 @@
 // The part of a workflow's execution that ends it: completion, restart, cancellation and
 // compensation.
+#include "actors/runtime/time/timer_table.hpp"
 #include "actors/runtime/workflows/workflow_run.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/payload.hpp"
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <stdexcept>
 #include <utility>
 
 namespace touchline::actors {
 
-refusal too_late_to_cancel(const std::string& address) {
-  return {CONFLICT, "The workflow " + address + " can no longer be cancelled."};
+refusal workflow_has_ended(const std::string& address) {
+  return {CONFLICT,
+          phrase("workflow.ended", "The workflow {address} has ended.", {{"address", address}})};
 }
 
-void workflow_run::compensate(outgoing_message message) {
-  compensations_.push_back({std::move(message), no_timeout, nullptr});
+refusal too_late_to_cancel(const std::string& address) {
+  return {CONFLICT,
+          phrase("workflow.committed", "The workflow {address} can no longer be cancelled.",
+                 {{"address", address}})};
+}
+
+bool is_too_late(const refusal& why) {
+  if (why.code != CONFLICT)
+    return false;
+  const auto code = why.text.code();
+  return code == workflow_has_ended({}).text.code() || code == too_late_to_cancel({}).text.code();
+}
+
+std::optional<int64_t> cancel_timeout_ms(const workflow_definition& definition) {
+  return finite_delay_ms(definition.options.cancel_timeout.value_or(no_timeout));
+}
+
+size_t workflow_run::compensate(outgoing_message message) {
+  compensations_.push_back({std::move(message), no_timeout, nullptr, 0, ++last_compensation_});
+  return last_compensation_;
+}
+
+workflow_run::planned_call* workflow_run::find_compensation(size_t number) {
+  if (number == 0)
+    return nullptr;
+  const auto found = std::ranges::find_last(compensations_, number, &planned_call::compensation);
+  return found.empty() ? nullptr : &found.front();
+}
+
+/// It stays in the list until it has succeeded, in case its call is postponed or abandoned.
+step_result workflow_run::run_compensation(size_t number, outgoing_message message) {
+  const auto* listed = find_compensation(number);
+  return plan_call({std::move(message), no_timeout, std::make_shared<step_result::element_type>(),
+                    listed ? listed->first_step : 0, number});
+}
+
+void workflow_run::dismiss_compensation(size_t number) {
+  // Destructors also run when the workflow is unloaded, and after its compensations have begun.
+  if (const auto* listed = has_wound_down_ ? nullptr : find_compensation(number))
+    compensations_.erase(compensations_.begin() + (listed - compensations_.data()));
 }
 
 void workflow_run::on_failure(std::function<void(const refusal&)> update) {
@@ -24,7 +65,7 @@ void workflow_run::on_failure(std::function<void(const refusal&)> update) {
 }
 
 void workflow_run::commit() {
-  if (failure_)
+  if (failure_ || is_cancellation_final_)
     return;
   is_committed_ = true;
   compensations_.clear();
@@ -65,12 +106,15 @@ void workflow_run::cancel(const WorkflowInput& input) {
       = {DEADLINE_EXCEEDED, "The workflow " + address_ + " was cancelled at its deadline."};
   else
     cancellation_ = {CONFLICT, "The workflow " + address_ + " was cancelled."};
+  is_cancellation_final_ = cancel_children();
 }
 
 void workflow_run::settle() {
   if (stage_ == WorkflowTurn::RUNNING) {
     // A loop of restarts never completes, so a cancellation goes before a restart.
-    is_cancelled_ = cancellation_ && !failure_ && awaited_calls_ == 0 && (is_running() || restart_);
+    is_cancelled_ = is_cancellation_final_ ? awaited_calls_ == 0 || !is_running()
+                                           : cancellation_ && !failure_ && awaited_calls_ == 0
+                                               && (is_running() || restart_);
     if (is_cancelled_)
       failure_ = cancellation_;
     if (failure_)
@@ -80,6 +124,8 @@ void workflow_run::settle() {
   }
   if (stage_ == WorkflowTurn::COMPENSATING)
     continue_compensation();
+  if (!is_running())
+    abandon_detached_children();
 }
 
 void workflow_run::complete() {
@@ -90,6 +136,7 @@ void workflow_run::complete() {
     *start.mutable_message() = message_payload(restart_->number, *restart_->body);
     start.set_account(account_);
     start.set_step(steps_);
+    start.set_run(run_);
   }
   for (auto& [request, signal] : std::exchange(signals_, {})) {
     if (restart_)
@@ -104,6 +151,7 @@ void workflow_run::complete() {
 
 void workflow_run::begin_compensation(const refusal& why) {
   stage_ = WorkflowTurn::COMPENSATING;
+  cancel_children();
   if (on_failure_)
     on_failure_(why);
   for (const auto request : std::exchange(cancellations_, {}))
@@ -120,27 +168,35 @@ void workflow_run::wind_down() {
   status_->ParseFromString(final_status);
 }
 
+void workflow_run::end_compensation(const open_call& call, const WorkflowInput& result) {
+  const auto code = result.outcome().code();
+  // NOT_FOUND means that there is nothing to undo.
+  const auto is_done = code == OK || code == NOT_FOUND || result.is_too_late();
+  if (!has_wound_down_) {
+    if (is_done)
+      dismiss_compensation(call.compensation);
+    return;
+  }
+  if (!is_done) {
+    refused_.push_back(compensations_.back());
+    refusal_text_ = result.outcome().text();
+  }
+  compensations_.pop_back();
+}
+
 /// A compensation must not overtake the call that it undoes, so it waits for all open calls.
 void workflow_run::continue_compensation() {
-  if (!compensating_)
+  if (!has_wound_down_)
     wind_down();
   if (awaited_calls_ > 0)
     return;
-  if (const auto ended = std::exchange(compensating_, nullptr)) {
-    const auto outcome = ended->value_or(call_result{}).outcome;
-    // NOT_FOUND means that there is nothing to undo.
-    if (outcome.code != OK && outcome.code != NOT_FOUND) {
-      refused_.push_back(compensations_.back());
-      refusal_text_ = outcome.text.text();
-    }
-    compensations_.pop_back();
-  }
+  has_wound_down_ = true;
   if (!compensations_.empty()) {
-    compensating_ = std::make_shared<step_result::element_type>();
-    auto& next = compensations_.back();
-    make_call({next.message, next.timeout, compensating_, next.first_step});
-    if (next.first_step == 0)
-      next.first_step = steps_;
+    if (keeps_earlier_step(steps_ + 1))
+      error_ = fmt::format("Step {} is a compensation. Choose an earlier step.", steps_ + 1);
+    auto next = compensations_.back();
+    next.result = std::make_shared<step_result::element_type>();
+    make_call(std::move(next));
   } else if (refused_.empty()) {
     stage_ = is_cancelled_ ? WorkflowTurn::CANCELLED : WorkflowTurn::FAILED;
   }

@@ -1,9 +1,13 @@
 #include "actors/runtime/workflows/workflow_entity.hpp"
 
 #include "actors/runtime/time/timer_table.hpp"
+#include "actors/runtime/workflows/workflow_events.hpp"
+#include "actors/runtime/workflows/workflow_parent.hpp"
+#include "actors/runtime/workflows/workflow_rerun.hpp"
 #include "actors/runtime/workflows/workflow_run.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/payload.hpp"
+#include "touchline/options.pb.h"
 #include "touchline/workflow.hpp"
 
 #include <fmt/format.h>
@@ -19,16 +23,16 @@ namespace {
 
 constexpr const char* deadline_timer = "deadline";
 constexpr const char* expiry_timer = "expiry";
+constexpr const char* abandon_timer = "abandon";
+
+/// A workflow that ends in its first turn is kept this long, so that its parent can ask for its
+/// result.
+constexpr int64_t shortest_child_expiry_ms = 60'000;
 
 /// Restarts in a row without a wait. More would never end.
 constexpr int max_immediate_restarts = 100;
 
 using workflow_decision = tl::expected<encoded_decision, refusal>;
-
-bool has_ended(WorkflowTurn::Stage stage) {
-  return stage == WorkflowTurn::COMPLETED || stage == WorkflowTurn::FAILED
-         || stage == WorkflowTurn::CANCELLED;
-}
 
 WorkflowInput input_of(WorkflowInput::Kind kind, const std::string& step = {}) {
   uint32_t number = 0;
@@ -37,28 +41,6 @@ WorkflowInput input_of(WorkflowInput::Kind kind, const std::string& step = {}) {
   input.set_kind(kind);
   input.set_step(number);
   return input;
-}
-
-void apply_event(WorkflowState& state, WorkflowEvent event) {
-  auto& queue = *state.mutable_queue();
-  if (event.was_queued() && !queue.empty())
-    queue.DeleteSubrange(0, 1);
-  if (event.is_queued_first())
-    queue.Swap(event.mutable_queued());
-  queue.MergeFrom(event.queued());
-  state.set_paused(event.paused());
-  if (!event.failure().empty())
-    state.set_failure(event.failure());
-  if (event.has_status())
-    state.mutable_status()->Swap(event.mutable_status());
-  if (!event.has_turn())
-    return;
-  state.set_stage(event.turn().stage());
-  state.set_open_calls(event.turn().open_calls());
-  if (has_ended(state.stage()) || state.stage() == WorkflowTurn::RESTARTED)
-    state.mutable_journal()->DeleteSubrange(0, state.journal_size());
-  else
-    state.add_journal()->Swap(event.mutable_turn());
 }
 
 /// The sender of the message that is being decided gets its answer directly, or waits.
@@ -83,7 +65,12 @@ public:
     begin_decision();
     const auto& info = *catalogue_data::find(number);
     const auto is_start = number == definition_->start;
-    if (is_start && state_.stage() != WorkflowTurn::NOT_STARTED)
+    if (
+      number
+        == number_of<
+          WorkflowAbandon> || (number == number_of<WorkflowCancelChild> && !is_child_of(state_, head.from)))
+      return {};
+    if (is_start && state_.stage() != WorkflowTurn::NOT_STARTED && !is_childs_retry(state_, head))
       return refuse(ALREADY_EXISTS,
                     "The workflow " + head.to + " has already been started. Use another key.");
     if (!is_start && state_.stage() == WorkflowTurn::NOT_STARTED)
@@ -91,8 +78,14 @@ public:
     workflow_decision out;
     if (info.mode == message_mode::read)
       out->reply = state_.status().body();
+    else if (number == number_of<WorkflowResume>)
+      out = resume(head);
+    else if (number == number_of<WorkflowAwait>)
+      out = take_await(head, dynamic_cast<const WorkflowAwait&>(body));
+    else if (number == number_of<WorkflowRerun>)
+      out = rerun(head, dynamic_cast<const WorkflowRerun&>(body));
     else
-      out = number == number_of<WorkflowResume> ? resume(head) : take_message(head, info, body);
+      out = take_message(head, info, body);
     if (out)
       out->reply_type = info.reply_descriptor;
     return out;
@@ -100,10 +93,12 @@ public:
 
   workflow_decision fire(const header& head, const timer_fired& timer) override {
     begin_decision();
+    if (timer.name == deadline_timer)
+      return advance(head, input_of(WorkflowInput::DEADLINE));
+    if (timer.name == abandon_timer)
+      return advance(head, input_of(WorkflowInput::ABANDON));
     if (timer.name != expiry_timer)
-      return advance(head, input_of(timer.name == deadline_timer ? WorkflowInput::DEADLINE
-                                                                 : WorkflowInput::TIMER,
-                                    timer.name));
+      return advance(head, input_of(WorkflowInput::TIMER, timer.name));
     encoded_decision out;
     out.ends_entity = true;
     return out;
@@ -113,6 +108,7 @@ public:
     begin_decision();
     auto input = input_of(WorkflowInput::RESULT, result.tag);
     *input.mutable_outcome() = to_outcome(result);
+    input.set_is_too_late(allows_children_and_reruns(head) && is_too_late(result.outcome));
     return advance(head, std::move(input));
   }
 
@@ -165,6 +161,10 @@ private:
     std::string status;
     /// Recorded inputs that go first.
     std::deque<WorkflowInput> queue;
+    /// A run begins with this decision.
+    bool is_new = false;
+    /// See `workflow_run::waits_to_compensate`.
+    bool was_waiting = false;
     int restarts = 0;
     encoded_decision out = {};
   };
@@ -219,17 +219,20 @@ private:
                                  const google::protobuf::Message& body) {
     const auto has_caller = head.call != 0 || (head.from_outside() && head.dead_letter.empty());
     // An entity's signal often crosses the workflow's timeout, which is no case for an operator.
-    if (has_ended(state_.stage()) || state_.stage() == WorkflowTurn::COMPENSATING)
+    const auto is_start = info.number == definition_->start;
+    if (!is_start && (has_ended(state_.stage()) || state_.stage() == WorkflowTurn::COMPENSATING))
       return has_caller ? tl::unexpected{workflow_has_ended(head.to)} : workflow_decision{};
-    auto input = input_of(WorkflowInput::SIGNAL);
-    if (info.number == definition_->start)
-      input.set_kind(WorkflowInput::START);
-    else if (info.number
-               == number_of<WorkflowCancel> || info.number == definition_->options.cancelled_by)
-      input.set_kind(WorkflowInput::CANCEL);
     const auto is_operators = info.number == number_of<WorkflowCancel>;
-    const auto is_cancellation = input.kind() == WorkflowInput::CANCEL;
-    if (auto why = check_room(head, is_cancellation))
+    const auto* parents = dynamic_cast<const WorkflowCancelChild*>(&body);
+    const auto is_cancellation
+      = is_operators || parents || info.number == definition_->options.cancelled_by;
+    auto input = input_of(WorkflowInput::SIGNAL);
+    if (is_start)
+      input.set_kind(WorkflowInput::START);
+    else if (is_cancellation)
+      input.set_kind(parents && parents->at_deadline() ? WorkflowInput::DEADLINE
+                                                       : WorkflowInput::CANCEL);
+    if (auto why = is_start ? std::nullopt : check_room(head, is_cancellation))
       return has_caller || !is_cancellation ? tl::unexpected{std::move(*why)} : workflow_decision{};
     input.mutable_message()->set_number(info.number);
     if (!is_cancellation)
@@ -239,7 +242,9 @@ private:
     const auto waits = has_caller && !is_operators && info.mode == message_mode::synchronous;
     if (waits)
       input.set_command(head.id);
-    auto out = advance(head, std::move(input));
+    auto out = is_start && has_ended(state_.stage())
+                 ? run_again(head, plan_fresh_run(std::move(input), state_.run() + 1), true)
+                 : advance(head, std::move(input));
     if (out && is_operators && !events_.front().has_turn())
       return is_paused(head, events_.front().paused());
     if (out && waits)
@@ -260,37 +265,76 @@ private:
     return out;
   }
 
+  workflow_decision take_await(const header& head, const WorkflowAwait& message) {
+    encoded_decision out;
+    auto event = adopt(state_, head, message, out.late_answers);
+    if (!event)
+      return tl::unexpected{std::move(event.error())};
+    events_.push_back(std::move(*event));
+    answer_parent(*definition_, state_, events_, out.late_answers);
+    out.events.push_back(events_.back().SerializeAsString());
+    answer_sender(head.id, out);
+    return out;
+  }
+
+  workflow_decision rerun(const header& head, const WorkflowRerun& message) {
+    if (auto why = check_rerun(state_, head.to))
+      return tl::unexpected{std::move(*why)};
+    auto plan = plan_rerun(*definition_, head.to, message, state_.run() + 1);
+    return plan ? run_again(head, std::move(*plan), false) : cannot_rerun(head.to, plan.error());
+  }
+
+  /// Nothing is stored unless the first turn can be taken.
+  workflow_decision run_again(const header& head, rerun_plan plan, bool is_started_by_parent) {
+    progress now{WorkflowTurn::RUNNING, 0, state_.status().body(), {}, true};
+    run_ = plan.run ? std::move(plan.run) : std::make_unique<workflow_run>(*definition_, head.to);
+    is_run_ahead_ = true;
+    now.out.timers.push_back({expiry_timer, 0});
+    if (const auto problem = run_turn(head, std::move(plan.input), false, now); !problem.empty())
+      return cannot_rerun(head.to, problem);
+    auto& first = events_.front();
+    *first.mutable_rewind() = std::move(plan.rewind);
+    if (is_started_by_parent)
+      note_parent(head, first);
+    first.mutable_queued()->Add(plan.inputs.begin(), plan.inputs.end());
+    now.queue.append_range(plan.inputs);
+    const auto problem = run_queue(head, now);
+    return finish_decision(head, problem, std::nullopt, now);
+  }
+
+  std::string run_queue(const header& head, progress& now) {
+    std::string problem;
+    while (problem.empty() && !now.queue.empty())
+      problem = run_turn(head, now.queue.front(), true, now);
+    return problem;
+  }
+
   /// Runs a turn for each queued input and the new one, or queues them if the workflow is paused.
   workflow_decision advance(const header& head, std::optional<WorkflowInput> input) {
     progress now{state_.stage(),
                  state_.open_calls(),
                  state_.status().body(),
-                 {state_.queue().begin(), state_.queue().end()}};
+                 {state_.queue().begin(), state_.queue().end()},
+                 state_.stage() == WorkflowTurn::NOT_STARTED};
     auto problem = restore_run(head.to);
     is_run_ahead_ = true;
-    while (problem.empty() && !now.queue.empty())
-      problem = run_turn(head, now.queue.front(), true, now);
+    now.was_waiting = run_ && run_->waits_to_compensate();
+    if (problem.empty())
+      problem = run_queue(head, now);
     if (problem.empty() && input) {
       problem = run_turn(head, *input, false, now);
       if (problem.empty())
         input.reset();
     }
     // A restart has queued its start.
-    while (problem.empty() && !now.queue.empty())
-      problem = run_turn(head, now.queue.front(), true, now);
-    if (state_.stage() == WorkflowTurn::NOT_STARTED)
+    if (problem.empty())
+      problem = run_queue(head, now);
+    if (now.is_new) {
       if (auto why = refusal_of_start(head, problem))
         return tl::unexpected{std::move(*why)};
-    if (!problem.empty()) {
-      auto& event = events_.emplace_back();
-      event.set_paused(storable_text(problem));
-      if (input)
-        *event.add_queued() = std::move(*input);
+      note_parent(head, events_.front());
     }
-    if (!problem.empty() || has_ended(now.stage))
-      run_.reset();
-    finish_decision(head, now);
-    return std::move(now.out);
+    return finish_decision(head, problem, std::move(input), now);
   }
 
   std::optional<refusal> refusal_of_start(const header& head, const std::string& problem) const {
@@ -319,7 +363,7 @@ private:
     if (is_queued)
       now.queue.pop_front();
     if (!is_over)
-      note_run(*taken, event, now);
+      note_run(head, *taken, event, now);
     now.stage = taken->turn.stage();
     now.open_calls = taken->turn.open_calls();
     *event.mutable_turn() = std::move(taken->turn);
@@ -342,15 +386,19 @@ private:
     return out;
   }
 
-  void note_run(turn_output& taken, WorkflowEvent& event, progress& now) const {
+  void note_run(const header& head, turn_output& taken, WorkflowEvent& event, progress& now) const {
     const auto status = [&] { return reply_payload(status_message_of(*definition_), now.status); };
     if (auto bytes = stable_bytes(run_->status()); bytes != now.status) {
       now.status = std::move(bytes);
       *event.mutable_status() = status();
     }
     event.set_paused(storable_text(run_->refused_compensation()));
-    if (const auto& failure = run_->failure(); failure && now.stage != WorkflowTurn::COMPENSATING)
+    const auto is_current = allows_children_and_reruns(head);
+    event.set_is_cancelling(is_current && run_->is_cancelling());
+    if (const auto& failure = run_->failure(); failure && now.stage != WorkflowTurn::COMPENSATING) {
       event.set_failure(failure->text.text());
+      event.set_failure_code(is_current ? static_cast<uint32_t>(failure->code) : 0);
+    }
     if (taken.carried.empty())
       return;
     *taken.carried.front().mutable_status() = status();
@@ -359,15 +407,43 @@ private:
     now.queue.insert(now.queue.begin(), taken.carried.begin(), taken.carried.end());
   }
 
-  void finish_decision(const header& head, progress& now) const {
-    auto& out = now.out;
-    const auto is_new = state_.stage() == WorkflowTurn::NOT_STARTED;
+  void set_timers(const header& head, progress& now) const {
+    auto& timers = now.out.timers;
+    const auto is_over = has_ended(now.stage);
     if (const auto delay_ms = finite_delay_ms(definition_->options.deadline);
-        delay_ms && is_new != has_ended(now.stage))
-      out.timers.push_back({deadline_timer, is_new ? head.time_ms + *delay_ms : 0});
+        delay_ms && now.is_new != is_over)
+      timers.push_back({deadline_timer, now.is_new ? head.time_ms + *delay_ms : 0});
     if (const auto delay_ms = finite_delay_ms(definition_->options.expire_after);
-        delay_ms && has_ended(now.stage) && now.open_calls == 0)
-      out.timers.push_back({expiry_timer, head.time_ms + *delay_ms, true});
+        delay_ms && is_over && now.open_calls == 0) {
+      const auto shortest_ms = events_.front().has_parent() ? shortest_child_expiry_ms : 0;
+      timers.push_back({expiry_timer, head.time_ms + std::max(*delay_ms, shortest_ms), true});
+    }
+    const auto delay_ms = cancel_timeout_ms(*definition_);
+    if (!delay_ms || !allows_children_and_reruns(head))
+      return;
+    // After an error, `run_` has taken part of a turn that is not recorded.
+    const auto is_waiting = run_ ? run_->waits_to_compensate() : !is_over && now.was_waiting;
+    // A cancellation from before a pause or the upgrade may have no timer yet.
+    const auto has_timer = now.was_waiting && state_.paused().empty()
+                           && (state_.is_cancelling() || state_.stage() != WorkflowTurn::RUNNING);
+    if (is_waiting != has_timer)
+      timers.push_back({abandon_timer, is_waiting ? head.time_ms + *delay_ms : 0});
+  }
+
+  /// `problem` pauses the workflow. `input` has not been taken because of it.
+  encoded_decision finish_decision(const header& head, const std::string& problem,
+                                   std::optional<WorkflowInput> input, progress& now) {
+    if (!problem.empty()) {
+      auto& event = events_.emplace_back();
+      event.set_paused(storable_text(problem));
+      if (input)
+        *event.add_queued() = std::move(*input);
+    }
+    if (!problem.empty() || has_ended(now.stage))
+      run_.reset();
+    auto& out = now.out;
+    set_timers(head, now);
+    answer_parent(*definition_, state_, events_, out.late_answers);
     // Each new reason for a pause becomes one dead letter.
     if (!events_.back().paused().empty()
         && (state_.paused().empty() || events_.front().was_queued()))
@@ -375,6 +451,7 @@ private:
                                                            addressed_to<WorkflowResume>(head.to))});
     for (const auto& event : events_)
       out.events.push_back(event.SerializeAsString());
+    return std::move(out);
   }
 
   std::shared_ptr<const workflow_definition> definition_;
@@ -394,15 +471,26 @@ bool is_irreversible_sleep(entity& workflow, const std::string& address, const s
 }
 
 entity_kind kind_of_workflow(workflow_definition definition) {
+  if (const auto& entry = definition.start_type->options().GetExtension(catalogue);
+      definition.kind.empty() && !entry.receiver().empty())
+    definition.kind
+      = entry.receiver(0).kind().empty() ? entry.receiver(0).context() : entry.receiver(0).kind();
   const auto shared = std::make_shared<const workflow_definition>(std::move(definition));
   entity_kind kind;
   kind.name = shared->kind;
-  kind.handles = {shared->start, number_of<WorkflowCancel>, number_of<WorkflowResume>};
+  kind.handles = {shared->start,
+                  number_of<WorkflowCancel>,
+                  number_of<WorkflowResume>,
+                  number_of<WorkflowRerun>,
+                  number_of<WorkflowAwait>,
+                  number_of<WorkflowCancelChild>,
+                  number_of<WorkflowAbandon>};
   if (shared->options.cancelled_by != 0)
     kind.handles.push_back(shared->options.cancelled_by);
   kind.create = [shared] { return std::make_unique<workflow_entity>(shared); };
   kind.has_timers = true;
-  // The state does not depend on the application's code. Raise this when `apply_event` changes.
+  // The state does not depend on the application's code. Raise this when `apply_event` gives
+  // another state for the same events.
   kind.state_revision = 1;
   kind.workflow = shared;
   return kind;

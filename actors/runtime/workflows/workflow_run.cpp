@@ -61,17 +61,35 @@ bool is_same_step(const WorkflowStep& a, const WorkflowStep& b) {
   return a.kind() == b.kind() && a.message() == b.message() && a.to() == b.to();
 }
 
+int count_same_steps(const WorkflowTurn& a, const WorkflowTurn& b) {
+  return static_cast<int>(std::ranges::mismatch(a.steps(), b.steps(), is_same_step).in1
+                          - a.steps().begin());
+}
+
 /// `before` is the number of steps of the earlier turns.
+std::string step_difference(const WorkflowTurn& recorded, const WorkflowTurn& now, uint32_t before,
+                            int index) {
+  return fmt::format("Step {} is {} in the journal, but {} in this program.",
+                     before + static_cast<uint32_t>(index) + 1, describe_step(recorded, index),
+                     describe_step(now, index));
+}
+
+/// How the first turn of a rerun differs before its first new step. `steps` includes the turn's.
+std::string kept_steps_difference(const rerun_point& rerun, const WorkflowTurn& now,
+                                  uint32_t steps) {
+  const auto before = steps - static_cast<uint32_t>(now.steps_size());
+  const auto same = count_same_steps(rerun.replaced, now);
+  return before + static_cast<uint32_t>(same) + 1 < rerun.first_step
+           ? step_difference(rerun.replaced, now, before, same) + " Choose an earlier step."
+           : "";
+}
+
 std::string turn_difference(const WorkflowTurn& recorded, const WorkflowTurn& now,
                             uint32_t before) {
-  const auto shared = std::min(recorded.steps_size(), now.steps_size());
-  int same = 0;
-  while (same < shared && is_same_step(recorded.steps(same), now.steps(same)))
-    ++same;
+  const auto same = count_same_steps(recorded, now);
   const auto step = before + static_cast<uint32_t>(same);
   if (same < std::max(recorded.steps_size(), now.steps_size()) || recorded.stage() != now.stage())
-    return fmt::format("Step {} is {} in the journal, but {} in this program.", step + 1,
-                       describe_step(recorded, same), describe_step(now, same));
+    return step_difference(recorded, now, before, same);
   if (recorded.answers() != now.answers())
     return fmt::format("The number of answers before the wait at step {} is {} in the journal, but "
                        "{} in this program.",
@@ -85,10 +103,6 @@ workflow_context& workflow_context::current() {
   if (auto* running = running_workflow())
     return *running;
   throw std::logic_error{"A task can only be used inside a workflow."};
-}
-
-refusal workflow_has_ended(const std::string& address) {
-  return {CONFLICT, "The workflow " + address + " has ended."};
 }
 
 workflow_run::workflow_run(const workflow_definition& definition, std::string address)
@@ -111,22 +125,28 @@ tl::expected<turn_output, std::string> workflow_run::take(const WorkflowInput& i
                                                           uint32_t revision) {
   revision_ = revision;
   run_turn(input);
+  const auto rerun = std::exchange(rerun_, std::nullopt);
   if (!error_.empty())
     return tl::unexpected{error_};
+  if (auto difference = rerun ? kept_steps_difference(*rerun, out_.turn, steps_) : "";
+      !difference.empty())
+    return tl::unexpected{std::move(difference)};
   *out_.turn.mutable_input() = input;
   journal_bytes_ += out_.turn.ByteSizeLong();
-  if (is_running() && out_.turn.steps_size() > 0
+  if (is_running() && !cancellation_ && out_.turn.steps_size() > 0
       && (steps_ - steps_before_restart_ > max_workflow_steps
           || journal_bytes_ - signal_bytes_ > max_workflow_journal_bytes))
     return tl::unexpected{
       fmt::format("Its journal would exceed {} steps or {} MiB. Deploy a version "
                   "that calls `restart` at this step.",
                   max_workflow_steps, max_workflow_journal_bytes >> 20U)};
-  // One timer is kept for the deadline.
-  if (timers_.size() >= max_timers || calls_.size() > max_open_calls)
+  // Timers are kept for the deadline and the cancellation's timeout.
+  const auto own_timers = max_timers - (cancel_timeout_ms(definition_) ? 2 : 1);
+  if (timers_.size() > own_timers || calls_.size() > max_open_calls)
     return tl::unexpected{fmt::format(
-      "It would wait for more than {} timers or {} calls at once. Start them in batches.",
-      max_timers - 1, max_open_calls)};
+      "It would wait for more than {} timers or {} calls at once{}. "
+      "Start them in batches.",
+      own_timers, max_open_calls, children_.empty() ? "" : ", and a child takes two calls")};
   return std::move(out_);
 }
 
@@ -144,6 +164,21 @@ std::string workflow_run::replay(const WorkflowTurn& recorded) {
   return difference;
 }
 
+void workflow_run::prepare_rerun(rerun_point from) {
+  // The earlier run stopped its timers when it ended.
+  for (auto& [step, timer] : timers_)
+    timer.is_started = from.fired.contains(step);
+  rerun_ = std::move(from);
+}
+
+void workflow_run::check_rerun_point() {
+  if (rerun_ && rerun_->refuses_compensations && !compensations_.empty() && error_.empty())
+    error_ = fmt::format(
+      "The compensation {} has undone what happened before step {}. Choose an earlier step, or "
+      "confirm that it should run despite its compensations.",
+      info_of_step(compensations_.back().message.number).name, rerun_->first_step);
+}
+
 void workflow_run::run_turn(const WorkflowInput& input) {
   const running_scope scope{*this};
   out_ = {};
@@ -151,6 +186,8 @@ void workflow_run::run_turn(const WorkflowInput& input) {
   try {
     accept(input);
     resume_coroutines();
+    if (keeps_earlier_step(steps_))
+      check_rerun_point();
     if (error_.empty())
       settle();
   } catch (...) {
@@ -170,6 +207,7 @@ void workflow_run::accept(const WorkflowInput& input) {
         throw std::logic_error{"The workflow was started by another type of message."};
       stage_ = WorkflowTurn::RUNNING;
       steps_ = steps_before_restart_ = input.step();
+      run_ = input.run();
       account_ = input.account();
       status_->ParseFromString(input.status().body());
       add_request(input);
@@ -183,15 +221,7 @@ void workflow_run::accept(const WorkflowInput& input) {
         answer(add_request(input), workflow_has_ended(address_), nullptr);
       break;
     case WorkflowInput::RESULT:
-      // A loaded file's replies were checked as the type that they claim to be.
-      if (const auto called = called_messages_.extract(input.step());
-          called && !input.outcome().reply().body().empty()
-          && called.mapped() != input.outcome().reply().number())
-        throw std::logic_error{"A call has the reply to another type of message."};
-      if (const auto ended = calls_.extract(input.step()); ended && ended.mapped()) {
-        *ended.mapped() = to_result(input.outcome());
-        --awaited_calls_;
-      }
+      end_call(input);
       break;
     case WorkflowInput::TIMER:
       if (const auto fired = timers_.extract(input.step())) {
@@ -204,6 +234,11 @@ void workflow_run::accept(const WorkflowInput& input) {
     case WorkflowInput::RETRY:
       compensations_.insert(compensations_.begin(), refused_.rbegin(), refused_.rend());
       refused_.clear();
+      break;
+    case WorkflowInput::ABANDON:
+      for (auto& [step, call] : calls_)
+        if (call.is_awaited && waits_to_compensate())
+          abandon(call);
       break;
     default:
       cancel(input);
@@ -241,9 +276,9 @@ void workflow_run::update_timers() {
   for (auto at = timers_.begin(); at != timers_.end();) {
     auto& [step, timer] = *at;
     const auto is_needed = is_running() && !timer.result.expired();
-    if (is_needed == (timer.due_ms != 0))
+    if (is_needed != std::exchange(timer.is_started, is_needed))
       out_.timers.push_back(
-        {std::to_string(step), std::exchange(timer.due_ms, 0), is_needed && timer.is_irreversible});
+        {std::to_string(step), is_needed ? timer.due_ms : 0, is_needed && timer.is_irreversible});
     at = is_needed ? std::next(at) : timers_.erase(at);
   }
 }
@@ -269,6 +304,9 @@ void workflow_run::note_exception() {
 
 uint32_t workflow_run::add_step(WorkflowStep::Kind kind, uint32_t number,
                                 const google::protobuf::Message* body) {
+  if (rerun_ && steps_ + 1 == rerun_->first_step)
+    check_rerun_point();
+  draws_ = 0;
   WorkflowStep step;
   step.set_kind(kind);
   step.set_message(number);
@@ -279,41 +317,93 @@ uint32_t workflow_run::add_step(WorkflowStep::Kind kind, uint32_t number,
   return ++steps_;
 }
 
+/// A call's idempotency key depends on the last part of its tag, so a rerun's calls get new ones.
 void workflow_run::make_call(planned_call planned) {
   auto& message = planned.message;
   const auto step = add_step(planned.result ? WorkflowStep::CALL : WorkflowStep::SEND,
                              message.number, message.body.get());
-  called_messages_.emplace(step, message.number);
   auto tag = std::to_string(step);
   if (planned.first_step != 0)
     tag += '/' + std::to_string(planned.first_step);
+  if (run_ != 0)
+    tag += '.' + std::to_string(run_);
+  const auto is_awaited
+    = planned.result && (planned.child == 0 || !children_.at(planned.child).is_detached);
+  awaited_calls_ += is_awaited ? 1U : 0U;
+  calls_.emplace(step, open_call{message.number, tag, std::move(planned.result),
+                                 planned.compensation, planned.child, is_awaited});
+  if (auto* undo = find_compensation(planned.compensation); undo && undo->first_step == 0)
+    undo->first_step = step;
+  const auto starts_child = planned.child != 0 && message.number != number_of<WorkflowAwait>;
   message.call
     = std::make_shared<const call_options>(call_options{std::move(tag), planned.timeout});
-  out_.messages.push_back(std::move(message));
-  awaited_calls_ += planned.result ? 1U : 0U;
-  calls_.emplace(step, std::move(planned.result));
+  if (!keeps_earlier_step(step))
+    out_.messages.push_back(std::move(message));
+  if (starts_child) {
+    children_.at(planned.child).address = out_.turn.steps().rbegin()->to();
+    await_child(planned.child);
+  }
+}
+
+step_result workflow_run::plan_call(planned_call planned) {
+  auto result = planned.result;
+  if (!is_running())
+    return result;
+  if (cancellation_)
+    postponed_.push_back(std::move(planned));
+  else
+    make_call(std::move(planned));
+  return result;
 }
 
 step_result workflow_run::call(outgoing_message message,
                                std::optional<std::chrono::milliseconds> timeout) {
-  auto result = std::make_shared<step_result::element_type>();
-  if (!is_running())
-    return result;
-  if (cancellation_)
-    postponed_.push_back({std::move(message), timeout, result});
-  else
-    make_call({std::move(message), timeout, result});
-  return result;
+  return plan_call({std::move(message), timeout, std::make_shared<step_result::element_type>()});
+}
+
+void workflow_run::end_call(const WorkflowInput& result) {
+  const auto ended = calls_.extract(result.step());
+  if (!ended)
+    return;
+  const auto& call = ended.mapped();
+  const auto& outcome = result.outcome();
+  // A loaded file's replies were checked as the type that they claim to be.
+  if (!outcome.reply().body().empty() && call.message != outcome.reply().number())
+    throw std::logic_error{"A call has the reply to another type of message."};
+  awaited_calls_ -= call.is_awaited ? 1U : 0U;
+  // The outcome is unknown, and the coroutine would take it for a refusal.
+  if (!call.result || (call.is_abandoned && outcome.code() == DEADLINE_EXCEEDED))
+    return;
+  *call.result = to_result(outcome);
+  if (call.compensation != 0)
+    end_compensation(call, result);
+  if (call.child != 0)
+    update_child(call.child, call.message != number_of<WorkflowAwait>);
+}
+
+/// The call stays open until its result says that it has been stopped.
+void workflow_run::abandon(open_call& call) {
+  if (std::exchange(call.is_abandoned, true))
+    return;
+  auto message = addressed_to<WorkflowAbandon>(address_);
+  message.set_tag(call.tag);
+  out_.messages.push_back(
+    {number_of<WorkflowAbandon>, std::make_shared<const WorkflowAbandon>(std::move(message))});
 }
 
 /// The result of an effect is tracked, so that the workflow does not expire before it.
 void workflow_run::send(outgoing_message message) {
-  if (is_winding_down_)
+  if (is_winding_down_ || is_cancellation_final_)
     return;
   if (info_of_step(message.number).is_effect)
-    return make_call({std::move(message), no_timeout, nullptr});
-  add_step(WorkflowStep::SEND, message.number, message.body.get());
-  out_.messages.push_back(std::move(message));
+    make_call({std::move(message), no_timeout, nullptr});
+  else
+    send_step(std::move(message));
+}
+
+void workflow_run::send_step(outgoing_message message) {
+  if (!keeps_earlier_step(add_step(WorkflowStep::SEND, message.number, message.body.get())))
+    out_.messages.push_back(std::move(message));
 }
 
 step_result workflow_run::wait(uint32_t signal, std::chrono::milliseconds timeout) {
@@ -332,7 +422,8 @@ step_result workflow_run::wait(uint32_t signal, std::chrono::milliseconds timeou
   const auto step
     = add_step(signal != 0 ? WorkflowStep::SIGNAL : WorkflowStep::SLEEP, signal, nullptr);
   if (const auto delay_ms = finite_delay_ms(timeout))
-    timers_.emplace(step, step_timer{result, std::max<int64_t>(now_ms_ + *delay_ms, 1)});
+    timers_.emplace(step, step_timer{result, std::max<int64_t>(now_ms_ + *delay_ms, 1),
+                                     keeps_earlier_step(step) && rerun_->fired.contains(step)});
   return result;
 }
 
@@ -383,10 +474,9 @@ bool workflow_run::since(uint32_t revision) {
   const auto [known, is_first] = revisions_.try_emplace(revision);
   if (!is_first)
     return known->second;
+  const auto* earlier = keeps_earlier_step(steps_ + 1) ? &rerun_->replaced : recorded_;
   known->second
-    = recorded_
-        ? std::count(recorded_->revisions().begin(), recorded_->revisions().end(), revision) > 0
-        : revision <= revision_;
+    = earlier ? std::ranges::contains(earlier->revisions(), revision) : revision <= revision_;
   if (known->second)
     out_.turn.add_revisions(revision);
   return known->second;

@@ -9,12 +9,14 @@
 #include <list>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
 namespace touchline::actors {
 
-/// What one input has led to. A call's tag and a timer's name are the number of their step.
+/// What one input has led to. A timer's name is the number of its step, and a call's tag begins
+/// with that number.
 struct turn_output {
   WorkflowTurn turn;
   std::vector<outgoing_message> messages = {};
@@ -30,6 +32,24 @@ refusal workflow_has_ended(const std::string& address);
 /// The refusal of a cancellation after `commit`.
 refusal too_late_to_cancel(const std::string& address);
 
+/// Whether a refusal is one of the two above, so that there is nothing left to undo.
+bool is_too_late(const refusal& why);
+
+/// Nothing if the workflow waits for its open calls for ever.
+std::optional<int64_t> cancel_timeout_ms(const workflow_definition& definition);
+
+/// How a run that has replayed the beginning of an earlier one goes on from there.
+struct rerun_point {
+  /// Steps before this one are not taken again. Their results follow as inputs.
+  uint32_t first_step = 0;
+  /// The earlier turn that the next one replaces.
+  WorkflowTurn replaced = {};
+  /// The earlier steps whose timers have fired.
+  std::set<uint32_t> fired = {};
+  /// Whether it is an error if the earlier steps have added a compensation.
+  bool refuses_compensations = false;
+};
+
 class workflow_run final : public workflow_context {
 public:
   workflow_run(const workflow_definition& definition, std::string address);
@@ -44,12 +64,21 @@ public:
   /// Repeats a turn. Returns how it differs from its record; empty if it does not.
   std::string replay(const WorkflowTurn& recorded);
 
+  /// Applies to the next turn.
+  void prepare_rerun(rerun_point from);
+
   const std::optional<refusal>& failure() const noexcept { return failure_; }
   /// Why compensations wait for an operator; empty if none do.
   std::string refused_compensation() const;
   size_t waiting_requests() const noexcept { return signals_.size() + cancellations_.size(); }
   size_t waiting_bytes() const noexcept { return signal_bytes_; }
   bool is_committed() const noexcept { return is_committed_; }
+  /// Whether a cancellation waits for open calls.
+  bool is_cancelling() const noexcept { return cancellation_ && stage_ == WorkflowTurn::RUNNING; }
+  /// Whether a cancellation or a failure does.
+  bool waits_to_compensate() const noexcept {
+    return (cancellation_ || failure_) && awaited_calls_ > 0 && !has_wound_down_;
+  }
   bool sleeps_irreversibly(uint32_t step) const {
     const auto at = timers_.find(step);
     return at != timers_.end() && at->second.is_irreversible;
@@ -65,12 +94,17 @@ public:
   step_result wait_irreversibly(std::chrono::milliseconds time) override;
   std::optional<workflow_request> take_signal(uint32_t number) override;
   void answer(size_t request, refusal outcome, const google::protobuf::Message* reply) override;
-  void compensate(outgoing_message message) override;
+  started_child start_child(outgoing_message start, bool is_detached) override;
+  void cancel_child(size_t number) override;
+  size_t compensate(outgoing_message message) override;
+  step_result run_compensation(size_t number, outgoing_message message) override;
+  void dismiss_compensation(size_t number) override;
   void on_failure(std::function<void(const refusal&)> update) override;
   void commit() override;
   void fail(refusal why) override;
   void restart(outgoing_message start) override;
   bool since(uint32_t revision) override;
+  uint64_t random_bits() override;
   google::protobuf::Message& status() override { return *status_; }
   std::string key() const override { return address_.substr(definition_.kind.size() + 1); }
   const std::string& account() const override { return account_; }
@@ -89,12 +123,39 @@ private:
     step_result result;
     /// For a compensation that is repeated: the step of its first call, whose key it keeps.
     uint32_t first_step = 0;
+    /// The number of the compensation that it is, or of the child that it starts or awaits.
+    size_t compensation = 0;
+    size_t child = 0;
+  };
+
+  struct open_call {
+    uint32_t message = 0;
+    std::string tag;
+    step_result result;
+    size_t compensation = 0;
+    size_t child = 0;
+    /// Compensations wait for it.
+    bool is_awaited = false;
+    bool is_abandoned = false;
+  };
+
+  /// A child whose result has not arrived.
+  struct open_child {
+    bool is_detached = false;
+    step_result result;
+    /// The results of the call of its start, and of entity.await.
+    step_result start;
+    step_result end = {};
+    /// Empty until it has been started, and if its key is not valid.
+    std::string address = {};
+    bool is_cancelled = false;
+    bool has_asked_again = false;
   };
 
   struct step_timer {
     std::weak_ptr<step_result::element_type> result;
-    /// 0 once the timer has been started.
     int64_t due_ms = 0;
+    bool is_started = false;
     bool is_irreversible = false;
   };
 
@@ -112,13 +173,30 @@ private:
   void resume_coroutines();
   uint32_t add_step(WorkflowStep::Kind kind, uint32_t number,
                     const google::protobuf::Message* body);
+  step_result plan_call(planned_call planned);
   void make_call(planned_call planned);
+  void send_step(outgoing_message message);
+  void end_call(const WorkflowInput& result);
+  void abandon(open_call& call);
   void update_timers();
+
+  bool keeps_earlier_step(uint32_t step) const { return rerun_ && step < rerun_->first_step; }
+  void check_rerun_point();
+
+  void await_child(size_t number);
+  void send_cancellation(const open_child& child);
+  void update_child(size_t number, bool is_start);
+  /// Returns whether there are any that are not detached.
+  bool cancel_children();
+  void abandon_detached_children();
 
   void settle();
   void answer_with_status(size_t request);
   void complete();
   void begin_compensation(const refusal& why);
+  /// Null if it has been called, dismissed or dropped.
+  planned_call* find_compensation(size_t number);
+  void end_compensation(const open_call& call, const WorkflowInput& result);
   void wind_down();
   void continue_compensation();
 
@@ -137,17 +215,22 @@ private:
   uint32_t revision_ = 0;
   int64_t now_ms_ = 0;
   std::string error_;
+  /// How often the workflow has been run again.
+  uint32_t run_ = 0;
+  std::optional<rerun_point> rerun_;
 
   /// Steps are numbered through restarts.
   uint32_t steps_before_restart_ = 0;
   uint32_t steps_ = 0;
   size_t journal_bytes_ = 0;
   std::map<uint32_t, bool> revisions_;
-  std::map<uint32_t, step_result> calls_;
-  /// The message numbers of the same calls.
-  std::map<uint32_t, uint32_t> called_messages_;
+  std::map<uint32_t, open_call> calls_;
   size_t awaited_calls_ = 0;
   std::map<uint32_t, step_timer> timers_;
+  /// Random numbers since the last step.
+  uint64_t draws_ = 0;
+  std::map<size_t, open_child> children_;
+  size_t last_child_ = 0;
 
   size_t next_request_ = 0;
   std::map<size_t, open_request> requests_;
@@ -161,6 +244,8 @@ private:
   std::optional<refusal> cancellation_;
   std::vector<planned_call> postponed_;
   std::vector<step_result> postponed_timers_;
+  /// The cancellation has reached a child, so it can no longer lapse.
+  bool is_cancellation_final_ = false;
   bool is_committed_ = false;
   bool is_cancelled_ = false;
   std::optional<refusal> failure_;
@@ -168,9 +253,10 @@ private:
   std::function<void(const refusal&)> on_failure_;
   /// After a failure, other coroutines run on only to add the compensations of their calls.
   bool is_winding_down_ = false;
+  /// The open calls have ended, and the compensations have begun.
+  bool has_wound_down_ = false;
   std::vector<planned_call> compensations_;
-  /// The result of the last of them, once it has been called.
-  step_result compensating_;
+  size_t last_compensation_ = 0;
   std::vector<planned_call> refused_;
   std::string refusal_text_;
 };

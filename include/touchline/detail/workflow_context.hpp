@@ -29,6 +29,12 @@ struct workflow_request {
   std::string account;
 };
 
+/// A child workflow, with its number among those of its parent.
+struct started_child {
+  size_t number = 0;
+  step_result result;
+};
+
 /// One execution of a workflow's function. touchline/workflow.hpp documents the operations.
 class workflow_context {
 public:
@@ -54,12 +60,19 @@ public:
   /// `reply` is null for a refusal.
   virtual void answer(size_t request, refusal outcome, const google::protobuf::Message* reply) = 0;
 
-  virtual void compensate(outgoing_message message) = 0;
+  virtual started_child start_child(outgoing_message start, bool is_detached) = 0;
+  virtual void cancel_child(size_t number) = 0;
+
+  /// Returns the number of the compensation.
+  virtual size_t compensate(outgoing_message message) = 0;
+  virtual step_result run_compensation(size_t number, outgoing_message message) = 0;
+  virtual void dismiss_compensation(size_t number) = 0;
   virtual void on_failure(std::function<void(const refusal&)> update) = 0;
   virtual void commit() = 0;
   virtual void fail(refusal why) = 0;
   virtual void restart(outgoing_message start) = 0;
   virtual bool since(uint32_t revision) = 0;
+  virtual uint64_t random_bits() = 0;
 
   virtual google::protobuf::Message& status() = 0;
   virtual std::string key() const = 0;
@@ -75,9 +88,11 @@ struct started_workflow {
 };
 
 struct workflow_definition {
+  /// If it is empty, `kind_of_workflow` takes it from the receiver of `start_type`.
   std::string kind;
   /// The number of the message that starts it.
   uint32_t start = 0;
+  const google::protobuf::Descriptor* start_type = nullptr;
   const google::protobuf::Message* status = nullptr;
   workflow_options options;
   std::function<started_workflow(workflow_context&, const std::string& start)> run;
@@ -87,3 +102,12 @@ struct workflow_definition {
 entity_kind kind_of_workflow(workflow_definition definition);
 
 } // namespace touchline::actors
+
+namespace touchline::detail {
+
+std::string uuid_of(uint64_t high, uint64_t low);
+
+/// A number from 0 to `highest`, each as likely as the others.
+uint64_t random_up_to(actors::workflow_context& workflow, uint64_t highest);
+
+} // namespace touchline::detail
