@@ -60,6 +60,10 @@ runtime_metrics::runtime_metrics(caf::actor_system& system)
     = counter("early-answers",
               "HTTP commands that were answered before their result was visible to all readers.");
   overloaded = counter("overloaded", "Commands refused because the node was overloaded.");
+  call_waits = counter("call-waits", "Calls that began to wait for an overloaded receiver.");
+  call_retries = counter("call-retries", "Waiting calls that were sent again.");
+  call_list_overflows
+    = counter("call-list-overflows", "Calls that found their receiver's waiting list full.");
   dead_letters = counter("dead-letters", "Messages set aside as dead letters.");
   deadlines = counter("deadlines", "Expired deadlines delivered to entities.");
   overdue_flows = counter("overdue-flows", "Flows that missed their deadline.");
@@ -82,6 +86,9 @@ runtime_metrics::runtime_metrics(caf::actor_system& system)
   oldest_outbox_wait_seconds = gauge(
     "oldest-outbox-wait-seconds",
     "Age of the oldest unacknowledged message in each partition, summed over the partitions.");
+  oldest_timer_wait_seconds
+    = gauge("oldest-timer-wait-seconds",
+            "How long the oldest due timer has waited, summed over the partitions.");
   durations_ = registry.histogram_family<double>(
     "touchline", "message-duration", {"message"},
     caf::span<const double>{duration_buckets.data(), duration_buckets.size()},

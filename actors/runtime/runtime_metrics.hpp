@@ -40,6 +40,11 @@ struct runtime_metrics {
   caf::telemetry::int_counter* early_answers;
   /// Commands from outside that were refused because too much was under way.
   caf::telemetry::int_counter* overloaded;
+  /// Calls that began to wait for an overloaded receiver, and their further deliveries.
+  caf::telemetry::int_counter* call_waits;
+  caf::telemetry::int_counter* call_retries;
+  /// Deliveries of calls that found their receiver's waiting list full.
+  caf::telemetry::int_counter* call_list_overflows;
   caf::telemetry::int_counter* dead_letters;
   /// Deadlines that entities were told of.
   caf::telemetry::int_counter* deadlines;
@@ -61,6 +66,8 @@ struct runtime_metrics {
   /// Seconds since the receiver that is waited for longest acknowledged anything, summed over
   /// the partitions.
   caf::telemetry::int_gauge* oldest_outbox_wait_seconds;
+  /// Seconds for which the oldest due timer has waited for its turn, summed over the partitions.
+  caf::telemetry::int_gauge* oldest_timer_wait_seconds;
 
 private:
   using histogram_family = caf::telemetry::metric_family_impl<caf::telemetry::dbl_histogram>;

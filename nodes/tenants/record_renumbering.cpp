@@ -91,8 +91,9 @@ void record_renumbering::renumber(const std::string& address, Record& record) co
     if (x.has_flow())
       x.mutable_flow()->set_causation(message_id(x.flow().causation()));
   for (int i = 0; i < record.calls().opened_size(); ++i)
-    if (auto& call = *record.mutable_calls()->mutable_opened(i); actors::is_effect(call)) {
-      call.set_is_loaded(true);
+    if (auto& call = *record.mutable_calls()->mutable_opened(i);
+        actors::is_effect(call) || actors::has_waited(call)) {
+      call.set_is_loaded(call.is_loaded() || actors::is_effect(call) || !file_.covers(call.to()));
       call.mutable_flow()->set_causation(message_id(call.flow().causation()));
     }
 }

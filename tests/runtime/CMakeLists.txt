@@ -2,6 +2,7 @@
 add_subdirectory(access)
 add_subdirectory(actors)
 add_subdirectory(backup)
+add_subdirectory(calls)
 add_subdirectory(cluster)
 add_subdirectory(command_line)
 add_subdirectory(configuration)

@@ -10,8 +10,20 @@ namespace touchline::actors {
 namespace {
 
 constexpr std::string_view timeout_prefix = "entity#timeout-";
+constexpr std::string_view retry_timer_prefix = "entity#retry-";
+
+bool is_list_entry(const IncomingCall& call) {
+  return call.message() == 0;
+}
 
 } // namespace
+
+IncomingCall list_entry(const std::string& from, uint64_t call) {
+  IncomingCall entry;
+  entry.set_from(from);
+  entry.set_id(call);
+  return entry;
+}
 
 std::string id_of(const IncomingCall& call) {
   return std::string{runtime_id_prefix} + std::to_string(call.id()) + '/' + call.from();
@@ -21,10 +33,15 @@ std::string timeout_timer(uint64_t call) {
   return std::string{timeout_prefix} + std::to_string(call);
 }
 
+std::string retry_timer(uint64_t call) {
+  return std::string{retry_timer_prefix} + std::to_string(call);
+}
+
 uint64_t call_of_timer(std::string_view name) {
   uint64_t call = 0;
-  if (name.starts_with(timeout_prefix))
-    std::from_chars(name.data() + timeout_prefix.size(), name.data() + name.size(), call);
+  for (const auto prefix : {timeout_prefix, retry_timer_prefix})
+    if (name.starts_with(prefix))
+      std::from_chars(name.data() + prefix.size(), name.data() + name.size(), call);
   return call;
 }
 
@@ -37,10 +54,19 @@ void call_table::apply(const CallChanges& changes) {
     if (open_.insert_or_assign(call.id(), call).second && is_effect(call))
       ++effects_;
   }
-  for (const auto& call : changes.deferred())
-    deferred_.emplace(id_of(call), call);
-  for (const auto& call : changes.answered())
-    deferred_.erase(id_of(call));
+  for (const auto& call : changes.deferred()) {
+    const auto place = waiting_.empty() ? 0 : waiting_.rbegin()->first + 1;
+    if (!is_list_entry(call))
+      deferred_.emplace(id_of(call), call);
+    else if (places_.emplace(id_of(call), place).second)
+      waiting_.emplace(place, call);
+  }
+  for (const auto& call : changes.answered()) {
+    if (!is_list_entry(call))
+      deferred_.erase(id_of(call));
+    else if (const auto place = places_.extract(id_of(call)))
+      waiting_.erase(place.mapped());
+  }
 }
 
 void call_table::save(EntitySnapshot& snapshot) const {
@@ -49,6 +75,8 @@ void call_table::save(EntitySnapshot& snapshot) const {
   for (const auto& [id, call] : open_)
     *snapshot.mutable_calls()->add_opened() = call;
   for (const auto& [id, call] : deferred_)
+    *snapshot.mutable_calls()->add_deferred() = call;
+  for (const auto& call : waiting_list())
     *snapshot.mutable_calls()->add_deferred() = call;
 }
 

@@ -1,4 +1,6 @@
 // The part of an entity's actor that makes calls, answers them and takes their results.
+#include "actors/runtime/calls/call_retries.hpp"
+#include "actors/runtime/effects/effect_key.hpp"
 #include "actors/runtime/entities/command_check.hpp"
 #include "actors/runtime/entities/entity_actor.hpp"
 #include "actors/runtime/entities/inbox.hpp"
@@ -8,7 +10,7 @@
 #include "messages/runtime/payload.hpp"
 #include "messages/runtime/revision.hpp"
 #include "messages/runtime/text.hpp"
-#include "text/program_name.hpp"
+#include "messages/runtime/workflows.hpp"
 
 #include <fmt/format.h>
 #include <spdlog/spdlog.h>
@@ -71,31 +73,6 @@ tl::expected<std::string, refusal> receiver_of_call(const entity_kinds& kinds,
   return to;
 }
 
-/// A restore uses numbers again, so only the same request gets the same key. A workflow's calls
-/// count by the step at the end of their tag, which a repeated compensation keeps.
-std::string idempotency_key(const entity_kind& kind, const std::string& caller,
-                            const OpenCall& call) {
-  const auto number
-    = kind.workflow ? call.tag().substr(call.tag().rfind('/') + 1) : std::to_string(call.id());
-  return hex_hash(
-    fmt::format("{} {}\n{} {}", program_name(), caller, number, call.request().body()),
-    call.request().number());
-}
-
-void start_timeout(uint64_t call, std::chrono::milliseconds timeout, const clock_reading& now,
-                   Record& record) {
-  const auto delay_ms = finite_delay_ms(timeout);
-  if (!delay_ms)
-    return;
-  auto& timer = *record.add_timer();
-  timer.set_name(timeout_timer(call));
-  timer.set_due_ms(now.earliest_ms() + *delay_ms);
-  if (now.doubt.is_doubted()) {
-    timer.set_latest_due_ms(now.latest_ms() + *delay_ms);
-    timer.set_delay_ms(*delay_ms);
-  }
-}
-
 } // namespace
 
 // -- what a message means -------------------------------------------------------------------------
@@ -104,6 +81,7 @@ bool entity_actor::find_call(const header& head, uint32_t number,
                              const google::protobuf::Message& body) {
   caller_.reset();
   result_.reset();
+  has_no_room_ = false;
   if (head.call != 0 || !head.dead_letter.empty())
     find_caller(head, number);
   if (number == number_of<EntityReply>)
@@ -117,11 +95,25 @@ bool entity_actor::find_call(const header& head, uint32_t number,
     if (const auto* call = calls_.find(order.call()))
       end_with(*call, CONFLICT,
                "was ended by an operator" + (order.reason().empty() ? "." : ": " + order.reason()));
-  } else if (fired_) {
+  } else if (number == number_of<WorkflowAbandon>) {
+    if (const auto* call = find_abandoned(head, body))
+      end_with(*call, DEADLINE_EXCEEDED, "was abandoned. It may or may not have taken effect.");
+  } else if (fired_ && !is_wait_step(number, body)) {
     if (const auto* call = calls_.find(call_of_timer(*fired_)))
       end_with(*call, DEADLINE_EXCEEDED, "timed out. It may or may not have taken effect.");
   }
   return true;
+}
+
+const OpenCall* entity_actor::find_abandoned(const header& head,
+                                             const google::protobuf::Message& body) const {
+  if (head.from != address_)
+    return nullptr;
+  const auto& tag = dynamic_cast<const WorkflowAbandon&>(body).tag();
+  for (const auto& call : std::views::values(calls_.open()))
+    if (call.has_tag() && call.tag() == tag)
+      return &call;
+  return nullptr;
 }
 
 /// The retry of a dead letter comes from outside, and answers the call that was set aside.
@@ -142,7 +134,8 @@ bool entity_actor::find_result(const header& head, const EntityReply& reply) {
   if (!head.dead_letter.empty())
     result_ = std::make_unique<EntityReply>(reply);
   else if (call && call->request().number() == reply.outcome().reply().number()
-           && (head.from_outside() || head.from == call->to()))
+           && (head.from_outside()
+               || (head.from == call->to() && !(reply.has_overload() && may_wait(*call)))))
     take_result(*call, reply);
   if (result_ || !head.from_outside())
     return true;
@@ -160,6 +153,7 @@ bool entity_actor::find_result(const header& head, const EntityReply& reply) {
 void entity_actor::take_result(const OpenCall& call, EntityReply reply) {
   result_ = std::make_unique<EntityReply>(std::move(reply));
   result_->clear_tag();
+  result_->clear_overload();
   if (call.has_tag())
     result_->set_tag(call.tag());
 }
@@ -268,15 +262,19 @@ bool entity_actor::open_call(const header& head, const outgoing_message& message
     *call.mutable_request() = message_payload(message.number, *message.body);
     *call.mutable_flow() = message.flow ? *message.flow : flow_after(head);
     call.mutable_flow()->set_time_ms(now.now_ms);
-    call.set_idempotency_key(idempotency_key(kind_, address_, call));
+    call.set_idempotency_key(idempotency_key(kind_, address_, call, *message.body));
   } else {
     add_outgoing(head, message, *to, call.id(), record, out);
   }
-  if (message.call && kind_.has_timers)
-    start_timeout(
-      call.id(),
-      message.call->timeout.value_or(is_effect(call) ? no_timeout : default_call_timeout), now,
-      record);
+  if (!message.call || !kind_.has_timers)
+    return true;
+  const auto timeout = message.call->timeout;
+  start_call_timer(timeout_timer(call.id()),
+                   timeout.value_or(is_effect(call) ? no_timeout : default_call_timeout), now,
+                   record);
+  // An empty flow tells the default timeout from a chosen one; see `may_wait`.
+  if (!timeout && !is_effect(call) && has_call_waits(environment_->routes->revisions()))
+    call.mutable_flow();
   return true;
 }
 

@@ -7,6 +7,7 @@
 #include "messages/runtime/effects.hpp"
 
 #include <algorithm>
+#include <array>
 
 namespace touchline::actors {
 
@@ -34,10 +35,10 @@ void install_kinds(std::vector<entity_kind> kinds) {
 }
 
 bool entity_kind::can_handle(uint32_t number) const {
-  return std::ranges::find(handles, number) != handles.end()
-         || number
-              == number_of<
-                EntityDelete> || number == number_of<EntityReply> || number == number_of<EffectsFail>;
+  constexpr std::array for_every_kind{number_of<EntityDelete>, number_of<EntityReply>,
+                                      number_of<EffectsFail>, number_of<CallInvite>,
+                                      number_of<CallWithdraw>};
+  return std::ranges::contains(handles, number) || std::ranges::contains(for_every_kind, number);
 }
 
 const entity_kind* entity_kinds::find(std::string_view name) const {

@@ -1,11 +1,13 @@
 #include "actors/runtime/entities/entity_actor.hpp"
 
+#include "actors/runtime/calls/call_retries.hpp"
 #include "actors/runtime/entities/command_check.hpp"
 #include "actors/runtime/entities/inbox.hpp"
 #include "actors/runtime/entities/revision_gate.hpp"
 #include "actors/runtime/local_messages.hpp"
 #include "actors/runtime/partitions/storage_refusal.hpp"
 #include "actors/runtime/time/relative_timers.hpp"
+#include "actors/runtime/workflows/workflow_history.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
@@ -62,6 +64,13 @@ const std::string& sender_of(const LateAnswer& late, const Record& record) {
 
 answer refused(const refusal& why, uint64_t position) {
   return {{}, why.code, why.text, {}, position, false};
+}
+
+/// Whether a release after 0.4.0 added the message to the runtime, and the cluster lacks it.
+bool is_newer_than(revision_pair in_use, const google::protobuf::Message& body) {
+  return in_use.runtime < current_runtime_revision
+         && added_in(*body.GetDescriptor()).runtime
+              > std::max<uint32_t>(in_use.runtime, touchline_0_4);
 }
 
 encoded_decision answer_only(tl::expected<encoded_decision, refusal> decided) {
@@ -193,12 +202,15 @@ void entity_actor::handle(const header& sent, uint32_t number,
   const log_context flow{head};
   if (auto current = ending_ ? reactivate_if_loaded() : tl::expected<void, refusal>{}; !current)
     return fail(current.error().code, current.error().text.text(), true);
-  if (is_known(head, number, body) || !find_timer(number, body) || !find_call(head, number, body))
+  if (is_known(head, number, body) || !find_timer(head, number, body)
+      || !find_call(head, number, body))
     return;
   if (auto dropped = check_letter(*environment_->store, head, number, body)) {
     respond(outcome_kind::answered, refused(*dropped, position_));
     return;
   }
+  if (is_wait_step(number, body))
+    return record(head, number, body, {});
   if (environment_->before_decision)
     environment_->before_decision(head, number);
   const auto is_cached = std::ranges::find(kind_.cached_reads, number) != kind_.cached_reads.end();
@@ -212,6 +224,8 @@ void entity_actor::handle(const header& sent, uint32_t number,
   }
   if (decided && holds_deletion(head, number, *decided))
     return;
+  if (!decided && lets_caller_wait(number, decided.error()))
+    return turn_away(head, number, body, decided.error());
   const auto is_read = catalogue_data::find(number)->mode == message_mode::read;
   // A faulty handler leaves its caller waiting, so that the dead letter's retry can still answer.
   if (caller_ && (decided ? is_read : decided.error().code != HANDLER_FAILED))
@@ -287,13 +301,22 @@ tl::expected<encoded_decision, refusal> entity_actor::decide(
   const auto& head = caller_ || kind_.workflow ? amended.emplace(header_for_handler(sent)) : sent;
   const auto doubt
     = environment_->time->doubt_about(head.time_ms, head.from_outside() || kind_.workflow);
+  std::optional<WorkflowRerun> rerun;
+  if (kind_.workflow && number == number_of<WorkflowRerun>) {
+    auto filled = with_last_journal(dynamic_cast<const WorkflowRerun&>(body), *environment_->store,
+                                    address_, position_, entity_->state_message());
+    if (!filled)
+      return tl::unexpected{std::move(filled.error())};
+    rerun = std::move(*filled);
+  }
+  const google::protobuf::Message& content = rerun ? *rerun : body;
   const auto handle = [&](const header& with) {
     return decide_guarded(with, number, [&] {
       if (number == number_of<EntityDelete>)
         return decide_deletion(with, body);
       if (result_ || number == number_of<EntityReply> || number == number_of<EffectsFail>)
         return decide_result(with, number);
-      return fired_ ? entity_->fire(with, {*fired_}) : entity_->decide(with, number, body);
+      return fired_ ? entity_->fire(with, {*fired_}) : entity_->decide(with, number, content);
     });
   };
   const auto in_use = environment_->routes->revisions();
@@ -319,8 +342,10 @@ std::optional<refusal> entity_actor::check_decision(const header& head, uint32_t
   const auto is_mark = number == number_of<TenantMark>;
   if ((decided.ends_entity || is_mark) && !environment_->routes->uses_archive())
     return needs_finished_upgrade("deletion");
-  if (auto wrong = check_calls(decided))
+  if (auto wrong = check_calls(decided)) {
+    has_no_room_ = wrong->code == OVERLOADED;
     return wrong;
+  }
   if (decided.timers.empty() || decided.ends_entity)
     return std::nullopt;
   if (!kind_.has_timers || kind_.times_only_calls)
@@ -355,7 +380,12 @@ void entity_actor::set_aside(const set_aside_request& request) {
   const auto& body = *body_of_message(request.content);
   const auto renamed = with_unused_id(sent, number, body);
   const auto& head = renamed ? *renamed : sent;
-  if (!is_known(head, number, body) && find_timer(number, body) && find_call(head, number, body))
+  if (is_known(head, number, body) || !find_timer(head, number, body)
+      || !find_call(head, number, body))
+    return;
+  if (is_wait_step(number, body))
+    record(head, number, body, {});
+  else
     give_up(head, number, body, request.error, request.attempts);
 }
 
@@ -381,9 +411,9 @@ bool entity_actor::is_known(const header& head, uint32_t number,
   if (is_gone(head, number))
     return true;
   // The sender knows that the upgrade is finished. Its message comes again when this node does too.
-  const auto is_early
-    = (head.call != 0 || kind_.workflow
-       || number == number_of<EntityReply>)&&!has_runtime_0_4(environment_->routes->revisions());
+  const auto in_use = environment_->routes->revisions();
+  const auto needs_0_4 = head.call != 0 || kind_.workflow || number == number_of<EntityReply>;
+  const auto is_early = (needs_0_4 && !has_runtime_0_4(in_use)) || is_newer_than(in_use, body);
   const auto is_duplicate = has_handled(head.from, head.sequence);
   if (is_duplicate.value_or(false))
     respond(outcome_kind::duplicate, {{}, OK, {}, {}, position_, true});
@@ -528,6 +558,8 @@ void entity_actor::record(const header& head, uint32_t number,
     if (outcome.deferred && head.dead_letter.empty())
       return respond(outcome_kind::answered, refused({HANDLER_FAILED, mistake}, position_));
   }
+  update_own_waits(head, body, x, outcome.messages);
+  update_waiting_list(head, body, x, outcome.messages);
   if (outcome.messages.size() > max_messages_per_record
       || x.ByteSizeLong() > storage::max_value_bytes) {
     record_dead_letter(
@@ -573,7 +605,7 @@ void entity_actor::add_late_answers(std::vector<deferred_answer> late, Record& r
 stored_deadline entity_actor::next_deadline() const {
   if (ending_)
     return {};
-  return {kind_.has_timers ? timers_.deadline_ms() : state_deadline_ms_, calls_.has_effects()};
+  return {next_deadline_ms(kind_, state_deadline_ms_, timers_, calls_), calls_.has_effects()};
 }
 
 /// After a change of timers, the partition must hear even of the same deadline, which it may hold.
@@ -640,6 +672,8 @@ void entity_actor::record_dead_letter(const header& head, uint32_t number,
   }
   if (passed)
     note_fired(*passed, x);
+  update_own_waits(head, body, x, outcome.messages);
+  update_waiting_list(head, body, x, outcome.messages);
   if (head.from_outside()) {
     *x.mutable_answer() = to_stored(outcome.reply);
     x.set_command_hash(content_hash(number, body));

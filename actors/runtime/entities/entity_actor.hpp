@@ -154,13 +154,15 @@ private:
 
   // -- timers -------------------------------------------------------------------------------------
 
+  bool is_for_timers(const header& head, uint32_t number,
+                     const google::protobuf::Message& body) const;
   const DeadlinePassed* as_timer(uint32_t number, const google::protobuf::Message& body) const;
   /// The header with a new id, if it delivers a timer's deadline whose id has been used. A deadline
   /// can come again after a wrong clock, and only the timers tell whether one has fired.
   std::optional<header> with_unused_id(const header& head, uint32_t number,
                                        const google::protobuf::Message& body);
   /// Sets `fired_`. Responds, and returns false, if it is a deadline at which no timer is due.
-  bool find_timer(uint32_t number, const google::protobuf::Message& body);
+  bool find_timer(const header& head, uint32_t number, const google::protobuf::Message& body);
   void note_fired(const DeadlinePassed& passed, Record& record) const;
   tl::expected<encoded_decision, refusal> decide_timer(const header& head, const clock_doubt& doubt,
                                                        const decider& decide);
@@ -173,6 +175,7 @@ private:
 
   /// Sets `caller_` and `result_`. Responds, and returns false, if there is nothing to decide.
   bool find_call(const header& head, uint32_t number, const google::protobuf::Message& body);
+  const OpenCall* find_abandoned(const header& head, const google::protobuf::Message& body) const;
   void find_caller(const header& head, uint32_t number);
   bool find_result(const header& head, const EntityReply& reply);
   void take_result(const OpenCall& call, EntityReply reply);
@@ -188,6 +191,30 @@ private:
   /// Null if the record concerns no effect.
   std::shared_ptr<effect_changes> apply_calls(const Record& record);
   std::shared_ptr<effect_changes> effect_report() const;
+
+  // -- calls that wait for an overloaded receiver -------------------------------------------------
+
+  /// Whether the message only moves a waiting call on, so that no handler sees it.
+  bool is_wait_step(uint32_t number, const google::protobuf::Message& body) const;
+  bool may_wait(const OpenCall& call) const;
+  /// As the caller: starts a wait, sends a waiting call again, or withdraws one that ends.
+  void update_own_waits(const header& head, const google::protobuf::Message& body, Record& record,
+                        std::vector<delivery>& out) const;
+  void begin_wait(const header& head, const OpenCall& call, const CallOverload& overload,
+                  Record& record) const;
+  void send_again(const header& head, uint64_t id, Record& record,
+                  std::vector<delivery>& out) const;
+  void withdraw(const header& head, const std::string& to, uint64_t id, Record& record,
+                std::vector<delivery>& out) const;
+  /// As the receiver: whether `caller_` may wait after this refusal.
+  bool lets_caller_wait(uint32_t number, const refusal& why) const;
+  /// Records the refusal of `caller_`, and puts it on the waiting list.
+  void turn_away(const header& head, uint32_t number, const google::protobuf::Message& body,
+                 const refusal& why);
+  /// Takes calls off the waiting list: one that came or was withdrawn, and those that it invites.
+  void update_waiting_list(const header& head, const google::protobuf::Message& body,
+                           Record& record, std::vector<delivery>& out);
+  size_t count_invitations(const Record& record) const;
 
   // -- deletion -----------------------------------------------------------------------------------
 
@@ -234,6 +261,12 @@ private:
   /// Set if the message that is being handled is a call, or ends one.
   std::unique_ptr<IncomingCall> caller_;
   std::unique_ptr<EntityReply> result_;
+  /// The message was refused because too many calls are deferred.
+  bool has_no_room_ = false;
+  /// Set if the message that is being handled joins the waiting list.
+  std::unique_ptr<IncomingCall> to_list_;
+  /// Invited calls that have not come yet. It is an estimate, and only avoids vain invitations.
+  size_t invited_ = 0;
   read_cache cached_;
   uint64_t position_ = 0;
   uint64_t snapshot_position_ = 0;

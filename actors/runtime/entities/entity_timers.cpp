@@ -1,5 +1,6 @@
 // The part of an entity's actor that fires its timers, and holds back what an outage must not
 // cause.
+#include "actors/runtime/calls/call_retries.hpp"
 #include "actors/runtime/entities/entity_actor.hpp"
 #include "actors/runtime/time/relative_timers.hpp"
 #include "actors/runtime/time/timer_flow.hpp"
@@ -33,38 +34,53 @@ bool restarts_in_place(const encoded_decision& decided, const Timer& fired) {
 
 } // namespace
 
-/// Null unless the message is the deadline of an entity with named timers.
+/// A type with `deadline_ms` shares its deadline with the retries of its calls. Its handler must
+/// not get one of theirs, even if the retry has been cancelled meanwhile.
+bool entity_actor::is_for_timers(const header& head, uint32_t number,
+                                 const google::protobuf::Message& body) const {
+  if (number != number_of<DeadlinePassed> || kind_.has_timers)
+    return number == number_of<DeadlinePassed>;
+  const auto& passed = dynamic_cast<const DeadlinePassed&>(body);
+  return !kind_.calls.empty() && head.dead_letter.empty() && !passed.has_timer()
+         && (state_deadline_ms_ == 0 || passed.deadline_ms() < state_deadline_ms_);
+}
+
+/// Null unless the message is a deadline that fires a timer. Call it after `find_timer`.
 const DeadlinePassed* entity_actor::as_timer(uint32_t number,
                                              const google::protobuf::Message& body) const {
-  return kind_.has_timers && number == number_of<DeadlinePassed>
-           ? dynamic_cast<const DeadlinePassed*>(&body)
-           : nullptr;
+  return fired_ && number == number_of<DeadlinePassed> ? dynamic_cast<const DeadlinePassed*>(&body)
+                                                       : nullptr;
 }
 
 std::optional<header> entity_actor::with_unused_id(const header& head, uint32_t number,
                                                    const google::protobuf::Message& body) {
-  const auto* passed = as_timer(number, body);
-  if (!passed || passed->has_timer() || !find_command(head.id).value_or(std::nullopt))
+  if (!is_for_timers(head, number, body) || dynamic_cast<const DeadlinePassed&>(body).has_timer())
+    return std::nullopt;
+  // A retry leaves its id unused, because the state may ask for the same deadline later.
+  if (kind_.has_timers && !find_command(head.id).value_or(std::nullopt))
     return std::nullopt;
   auto out = head;
   out.id = out.correlation = head.id + '/' + std::to_string(position_);
   return out;
 }
 
-bool entity_actor::find_timer(uint32_t number, const google::protobuf::Message& body) {
+bool entity_actor::find_timer(const header& head, uint32_t number,
+                              const google::protobuf::Message& body) {
   fired_.reset();
-  const auto* passed = as_timer(number, body);
-  if (!passed)
+  if (!is_for_timers(head, number, body))
     return true;
+  const auto& passed = dynamic_cast<const DeadlinePassed&>(body);
+  const auto retries = kind_.has_timers ? timer_table{} : retry_timers(timers_, calls_);
+  const auto& timers = kind_.has_timers ? timers_ : retries;
   // A retried dead letter names its timer.
-  fired_ = passed->has_timer()
-             ? passed->timer()
-             : timers_.due_at(passed->deadline_ms(), environment_->time->read().earliest_ms());
+  fired_ = passed.has_timer()
+             ? passed.timer()
+             : timers.due_at(passed.deadline_ms(), environment_->time->read().earliest_ms());
   if (fired_)
     return true;
   // The timer waits for a trusted clock, or has fired or moved while its deadline was on the way.
-  const auto [plausible_ms, earliest_ms] = timers_.next_times();
-  respond_held({plausible_ms, earliest_ms});
+  const auto [plausible_ms, earliest_ms] = timers.next_times();
+  respond_held({first_deadline(plausible_ms, state_deadline_ms_), earliest_ms});
   return false;
 }
 

@@ -1,5 +1,6 @@
 #include "nodes/backup/restore/entity_rebuild.hpp"
 
+#include "actors/runtime/calls/call_retries.hpp"
 #include "actors/runtime/entities/entity.hpp"
 #include "actors/runtime/entities/event_replay.hpp"
 #include "actors/runtime/entities/inbox.hpp"
@@ -81,7 +82,8 @@ void entity_rebuild::put_into(storage::write_batch& to) const {
     mark.set_sequence(sequence);
   }
   to.put_snapshot(address_, position_, x.SerializeAsString());
-  const auto deadline_ms = std::max(entity_->deadline_ms(), timers_.deadline_ms());
+  const auto deadline_ms
+    = actors::next_deadline_ms(*kind_, entity_->deadline_ms(), timers_, calls_);
   actors::stored_deadline{deadline_ms, calls_.has_effects()}.put(address_, to);
 }
 
