@@ -1,6 +1,8 @@
 #include "nodes/application/application_check.hpp"
 
 #include "actors/runtime/effects/effect_executor.hpp"
+#include "actors/runtime/effects/effect_key.hpp"
+#include "actors/runtime/effects/rate_limits.hpp"
 #include "actors/runtime/entities/entity.hpp"
 #include "actors/runtime/partitions/placement.hpp"
 #include "actors/runtime/schedules/schedule_definitions.hpp"
@@ -110,6 +112,23 @@ mistake check_receiver(const message_info& info, const message_receiver& receive
   return std::nullopt;
 }
 
+mistake check_rate_and_keys(const detail::effect_definition& effect, const message_info& info) {
+  const auto& rate = effect.options.rate;
+  if (rate.period.count() <= 0 || rate.period > actors::max_rate_period)
+    return fmt::format("The effect {} needs a `rate` whose period is above zero and at most 366 "
+                       "days, such as {{5, 1s}}.",
+                       info.name);
+  if (rate.attempts == 0 && !effect.rate_key.empty())
+    return fmt::format("The `rate` of the effect {} has a key, but no attempts. Write it as "
+                       R"({{5, 1s, "{}"}}.)",
+                       info.name, effect.rate_key);
+  for (const auto& [option, key] : {std::pair{"key", effect.key}, {"rate.key", effect.rate_key}})
+    if (const auto wrong
+        = key.empty() ? std::nullopt : actors::find_key_mistake(*info.descriptor, key))
+      return fmt::format("The `{}` of the effect {} {}", option, info.name, *wrong);
+  return std::nullopt;
+}
+
 mistake check_effect(const detail::effect_definition& effect) {
   constexpr uint32_t max_concurrency = 1'024;
   const auto* info = catalogue_data::find(effect.number);
@@ -133,7 +152,7 @@ mistake check_effect(const detail::effect_definition& effect) {
     return fmt::format("The effect {} needs a `first_delay` above zero, and a `longest_delay` "
                        "between that and a year.",
                        info->name);
-  return std::nullopt;
+  return check_rate_and_keys(effect, *info);
 }
 
 mistake check_settings(const std::vector<detail::setting_definition>& settings) {

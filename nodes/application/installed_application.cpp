@@ -2,6 +2,7 @@
 
 #include "actors/runtime/effects/effect_control.hpp"
 #include "actors/runtime/effects/effect_executor.hpp"
+#include "actors/runtime/effects/rate_entity.hpp"
 #include "actors/runtime/entities/entity.hpp"
 #include "actors/runtime/entities/erasure_ledger.hpp"
 #include "actors/runtime/entities/snapshot_version.hpp"
@@ -42,6 +43,7 @@ void complete(detail::application_parts& app) {
         actors::kind_of_context<actors::subscription_list>(),
         actors::kind_of_context<actors::replacements>(),
         actors::kind_of_context<actors::effect_control>(), actors::schedule_kind(app.effects),
+        actors::kind_of_context<actors::rate_entity>(),
         actors::kind_of_context<actors::service_tokens>(),
         actors::kind_of_context<actors::tenant_loader>(),
         actors::kind_of_context<actors::tenant_marker>()})

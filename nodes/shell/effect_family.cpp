@@ -56,7 +56,8 @@ text_table pending_calls(const EffectsReport& all) {
                  {}};
   for (const auto& x : all.calls()) {
     out.rows.push_back(
-      {x.id(), x.effect(), x.state(), nodes::time_text(x.called_ms()), std::to_string(x.attempts()),
+      {x.id(), x.effect(), x.waits_for_rate() ? "waiting for rate" : x.state(),
+       nodes::time_text(x.called_ms()), std::to_string(x.attempts()),
        x.retry_in_ms() > 0 ? fmt::format("{} s", (x.retry_in_ms() + 999) / 1'000) : "-",
        reports::single_line(x.error())});
   }
@@ -77,6 +78,10 @@ std::string effects_advice(const EffectsReport& all) {
     out = "There are no pending calls.\n";
   out += reports::next_page_text("calls", all.next());
   const auto& each = all.effects();
+  for (const auto& x : each)
+    if (x.waiting_for_rate() > 0 && !x.paused())
+      out += fmt::format("Waiting for the rate of {}: {}.\n", x.effect(),
+                         counted(x.waiting_for_rate(), "call"));
   if (std::any_of(each.begin(), each.end(), [](const auto& x) { return x.paused_by_restore(); }))
     out += "The old cluster may have run calls before the restore. Use `effects fail CALL` for any "
            "that must not run again, then `effects resume`.\n";

@@ -20,7 +20,7 @@ const restoreWarning = 'The old cluster may already have run these calls before 
  * @param {Act} act
  */
 function effectCard(summary, act) {
-  const { effect, paused, pending, running, failing, held } = summary;
+  const { effect, paused, pending, running, failing, held, waiting_for_rate: waitingForRate } = summary;
   const pause = () => act('pause', { effect }, `Paused ${effect}. Running attempts continue.`);
   const resume = () => {
     if (!summary.paused_by_restore || confirm(`${restoreWarning} Resume ${effect}?`))
@@ -39,7 +39,8 @@ function effectCard(summary, act) {
     p(
       { class: 'quiet' },
       `${number(pending)} pending · ${number(running)} running · ${number(failing)} failing`,
-      held > 0 && ` · ${number(held)} held`
+      held > 0 && ` · ${number(held)} held`,
+      !paused && waitingForRate > 0 && ` · ${number(waitingForRate)} waiting for the rate`
     ),
     summary.paused_by_restore && p({}, `${restoreWarning} Fail any that must not run again, then resume the effect.`),
     buttonRow(

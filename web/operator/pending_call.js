@@ -17,7 +17,8 @@ const callFacts = (call, isPaused) => [
     {},
     strong({}, call.effect),
     ` · ${plural(call.attempts, 'attempt')} on ${call.node}`,
-    !isPaused && Number(call.retry_in_ms) > 0 && ` · next in ${duration(Number(call.retry_in_ms))}`
+    !isPaused && Number(call.retry_in_ms) > 0 && ` · next in ${duration(Number(call.retry_in_ms))}`,
+    !isPaused && call.waits_for_rate && ' · waiting for the rate'
   ),
   call.idempotency_key &&
     p(
@@ -64,7 +65,7 @@ export class PendingCall extends Component {
     const { id, state } = call;
     /** @type {(words: string, onClick: () => void) => any} */
     const button = (words, onClick) => action(words, onClick, 'small', { 'aria-label': `${words} ${id}` });
-    const canRetry = !isPaused && (state === 'held' || (state === 'waiting' && call.error));
+    const canRetry = !isPaused && (state === 'held' || (state === 'waiting' && call.error && !call.waits_for_rate));
     // An entity's state asks for call 0, and would do so again.
     const canFail = state !== 'recording' && !id.endsWith('#0');
     return li(

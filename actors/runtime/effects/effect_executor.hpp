@@ -59,11 +59,17 @@ public:
   /// The clock of delays and timeouts, which never goes back.
   virtual int64_t now_ms() const = 0;
 
+  /// Whether it only waits for the last results, and starts nothing.
+  virtual bool is_stopping() const { return false; }
+
   /// Whether this node is set up for a standing effect. If not, it is never due.
   virtual bool offers(uint32_t /*number*/) const { return true; }
 
   /// Whether it skips idle time. `note_progress` then also tells when a standing effect is due.
   virtual bool skips_time() const { return false; }
+
+  /// Whether calls must keep waiting for their rate, so that a simulation can come to rest.
+  virtual bool holds_rates() const { return false; }
 
   /// An attempt has failed, and will be retried.
   virtual void note_failure(uint32_t /*number*/, const std::string& /*caller*/,
@@ -79,6 +85,9 @@ public:
   /// `is_busy`: a result is being recorded, or an attempt is about to start. `next_ms`: the next
   /// retry or timeout, by `now_ms`.
   virtual void note_progress(bool /*is_busy*/, std::optional<int64_t> /*next_ms*/) {}
+
+  /// When a call that waits for its rate may get further, by `now_ms`.
+  virtual void note_rate_wait(std::optional<int64_t> /*next_ms*/) {}
 };
 
 } // namespace touchline::actors

@@ -30,7 +30,8 @@ struct effect_finished {
 caf::message result_command(const std::string& caller, uint64_t call, const FlowHeader& flow,
                             int64_t time_ms, const call_result& result);
 
-/// An operator's cluster.effects.list or cluster.effects.retry. Answered with `answer`.
+/// An operator's cluster.effects.list or cluster.effects.retry, or a node's request for permits.
+/// Answered with `answer`.
 struct effects_question {
   caf::message content;
   uint32_t partition = 0;
@@ -49,7 +50,10 @@ struct executor_changed {
   std::shared_ptr<effect_executor> executor;
 };
 
-struct effects_tick {};
+struct effects_tick {
+  /// It comes between the regular ticks, when a rate has something due.
+  bool is_extra = false;
+};
 
 } // namespace touchline::actors
 

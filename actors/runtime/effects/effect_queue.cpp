@@ -1,7 +1,10 @@
 #include "actors/runtime/effects/effect_queue.hpp"
 
+#include "actors/runtime/effects/effect_key.hpp"
+#include "actors/runtime/effects/rate_entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/payload.hpp"
+#include "messages/runtime/revision.hpp"
 #include "touchline/retry_policy.hpp"
 
 #include <caf/actor_system.hpp>
@@ -12,13 +15,22 @@
 #include <algorithm>
 #include <array>
 #include <numeric>
+#include <ranges>
 
 namespace touchline::actors {
 
 namespace {
 
-std::string shown_id(const std::pair<std::string, uint64_t>& id) {
-  return id.first + '#' + std::to_string(id.second);
+constexpr int64_t permit_request_timeout_ms = 5'000;
+
+std::string id_of_effect(const std::string& caller, uint64_t number) {
+  return caller + '#' + std::to_string(number);
+}
+
+OpenCall open_call_of(const pending_effect& x) {
+  OpenCall call;
+  call.ParseFromString(x.call);
+  return call;
 }
 
 caf::telemetry::int_counter* effect_counter(const effect_surroundings& around,
@@ -45,6 +57,7 @@ effect_queue::effect_queue(const detail::effect_definition& effect,
   : effect_{effect},
     around_{around},
     name_{catalogue_data::find(effect.number)->name},
+    partitions_(around.node->routes->partitions()),
     attempts_metric_{effect_counter(around, "effect-attempts", "Attempts started.", name_)},
     failures_metric_{
       effect_counter(around, "effect-failures", "Attempts that failed or timed out.", name_)},
@@ -53,48 +66,70 @@ effect_queue::effect_queue(const detail::effect_definition& effect,
     pending_metric_{effect_gauge(around, "effects-pending", "Calls without a result.", name_)},
     running_metric_{effect_gauge(around, "effects-running", "Attempts in progress.", name_)},
     paused_metric_{effect_gauge(around, "effects-paused",
-                                "Calls that wait because their effect is paused.", name_)} {}
-
-int64_t effect_queue::now_ms() const {
-  return around_.executor ? around_.executor->now_ms() : 0;
+                                "Calls that wait because their effect is paused.", name_)},
+    throttled_metric_{effect_gauge(around, "effects-waiting-for-rate",
+                                   "Calls that wait for their effect's rate.", name_)} {
+  if (effect.options.rate.attempts != 0)
+    rate_.emplace(effect.options);
 }
 
 // -- calls come and go ----------------------------------------------------------------------------
 
 void effect_queue::update(const effects_committed& report) {
   const auto& changes = *report.changes;
-  if (const auto at = calls_.find({report.caller, changes.ended});
-      changes.ended != 0 && at != calls_.end())
-    remove(at->second);
-  for (auto at = calls_.lower_bound({report.caller, 1});
-       changes.is_complete && at != calls_.end() && at->first.first == report.caller;)
-    if (auto& [id, x] = *at++;
-        !std::ranges::binary_search(changes.opened, id.second, {}, &OpenCall::id))
-      remove(x);
+  const auto index = around_.node->routes->index_of(report.caller);
+  if (auto* ended
+      = changes.ended != 0 ? find(index, id_of_effect(report.caller, changes.ended)) : nullptr)
+    remove(*ended);
+  if (changes.is_complete) {
+    auto& calls = partitions_[index].calls;
+    const auto prefix = report.caller + '#';
+    for (auto at = calls.lower_bound(prefix); at != calls.end() && at->first.starts_with(prefix);)
+      if (auto& x = at++->second;
+          x.number != 0 && x.caller() == report.caller
+          && !std::ranges::binary_search(changes.opened, x.number, {}, &OpenCall::id))
+        remove(x);
+  }
   for (const auto& call : changes.opened)
     if (call.request().number() == effect_.number)
-      add_call(report, call);
-  update_standing(report);
+      add_call(report, index, call);
+  update_standing(report, index);
 }
 
-effect_queue::pending& effect_queue::add(const effects_committed& report, uint64_t id) {
-  auto& [key, x] = *calls_.try_emplace({report.caller, id}).first;
-  x.id = &key;
+pending_effect* effect_queue::find(uint32_t index, const std::string& id) {
+  auto& calls = partitions_.at(index).calls;
+  const auto at = calls.find(id);
+  return at == calls.end() ? nullptr : &at->second;
+}
+
+pending_effect& effect_queue::add(const effects_committed& report, uint32_t index,
+                                  uint64_t number) {
+  const auto [at, is_new]
+    = partitions_[index].calls.try_emplace(id_of_effect(report.caller, number));
+  size_ += is_new ? 1 : 0;
+  auto& x = at->second;
+  x.id = &at->first;
+  x.number = number;
   x.partition = report.partition;
+  x.partition_index = index;
   return x;
 }
 
-void effect_queue::add_call(const effects_committed& report, const OpenCall& call) {
-  auto& x = add(report, call.id());
+void effect_queue::add_call(const effects_committed& report, uint32_t index, const OpenCall& call) {
+  auto& x = add(report, index, call.id());
   // Only an erasure changes a request, and the last error may quote what it removed.
-  if (!x.error.empty() && x.call.request().body() != call.request().body())
-    x.error = "The attempt failed.";
-  x.call = call;
+  if (!x.error.empty() && open_call_of(x).request().body() != call.request().body())
+    set_error(x, "The attempt failed.");
+  x.call = call.SerializeAsString();
+  if (!effect_.rate_key.empty())
+    set_rate_key(x, parse_payload(call.request()).get());
   if (x.now != phase::idle)
     return;
+  // A clock that was ahead must not keep the call at the back.
+  x.called_ms = std::min(call.flow().time_ms(), around_.node->time->now_ms());
   const auto& options = effect_.options;
   // Only a new call is certain not to have run.
-  if (!report.changes->is_complete && calls_.size() - recording_.size() > options.max_pending) {
+  if (!report.changes->is_complete && size_ - recording_.size() > options.max_pending) {
     overloaded_metric_->inc();
     finish(x, refuse(OVERLOADED, fmt::format("{} calls of {} are pending, so this one was not "
                                              "made. Try again later.",
@@ -106,24 +141,35 @@ void effect_queue::add_call(const effects_committed& report, const OpenCall& cal
 }
 
 /// An attempt changes the state itself, so it goes on when the state no longer asks for it.
-void effect_queue::update_standing(const effects_committed& report) {
+void effect_queue::update_standing(const effects_committed& report, uint32_t index) {
   const auto& wanted = report.changes->standing;
   const auto is_wanted = wanted && wanted->number == effect_.number;
-  if (!is_wanted && !calls_.contains({report.caller, 0}))
+  if (!is_wanted && (size_ == 0 || !find(index, id_of_effect(report.caller, 0))))
     return;
-  auto& x = add(report, 0);
-  x.standing = is_wanted ? wanted : std::nullopt;
+  auto& x = add(report, index, 0);
+  x.standing = is_wanted ? std::make_unique<standing_effect>(*wanted) : nullptr;
+  if (is_wanted && !effect_.rate_key.empty())
+    set_rate_key(x, wanted->body.get());
   if (around_.executor)
     around_.executor->note_standing(report.caller, x.standing ? x.standing->body.get() : nullptr);
   if (x.now == phase::idle || (!is_wanted && x.unfinished.empty()))
     rest(x);
 }
 
+void effect_queue::set_rate_key(pending& x, const google::protobuf::Message* request) {
+  const auto key = request ? rate_key_of(*request, effect_.rate_key) : 0;
+  if (rate_ && x.now == phase::throttled && key != x.rate_key) {
+    rate_->remove(x.rate_key, x.place);
+    rate_->add(key, x.place, x);
+  }
+  x.rate_key = key;
+}
+
 /// The next tick finds out whether it is due, which also limits how often it runs. Without `is_due`
 /// it has no work left, so it is not failing either.
 void effect_queue::rest(pending& x) {
   if (x.standing && !x.standing->is_due) {
-    clear_error(x);
+    set_error(x, {});
     x.attempts = 0;
   }
   if (x.standing)
@@ -132,10 +178,23 @@ void effect_queue::rest(pending& x) {
     remove(x);
 }
 
-void effect_queue::forget(const caf::actor_addr& partition) {
-  for (auto at = calls_.begin(); at != calls_.end();)
-    if (auto& x = at++->second; !partition || x.partition.address() == partition)
+void effect_queue::forget(uint32_t index, const caf::actor_addr& partition) {
+  auto& calls = partitions_.at(index).calls;
+  for (auto at = calls.begin(); at != calls.end();)
+    if (auto& x = at++->second; x.partition.address() == partition)
       remove(x);
+}
+
+void effect_queue::forget_all() {
+  for (auto& [calls, summary] : partitions_)
+    while (!calls.empty())
+      remove(calls.begin()->second);
+}
+
+void effect_queue::change_executor() {
+  ++executors_;
+  if (rate_)
+    rate_->reset();
 }
 
 void effect_queue::remove(pending& x) {
@@ -145,20 +204,92 @@ void effect_queue::remove(pending& x) {
     attempt.stop.request_stop();
   }
   if (x.standing && around_.executor)
-    around_.executor->note_standing(x.id->first, nullptr);
-  clear_error(x);
+    around_.executor->note_standing(x.caller(), nullptr);
+  set_error(x, {});
   enter(x, phase::held);
-  calls_.erase(calls_.find(*x.id));
+  count(x, -1);
+  --size_;
+  auto& calls = partitions_[x.partition_index].calls;
+  calls.erase(calls.find(*x.id));
+}
+
+void effect_queue::count(const pending& x, int change) {
+  auto& sum = partitions_[x.partition_index].summary;
+  const auto changed = [change](uint32_t number, bool applies) {
+    return applies ? number + static_cast<uint32_t>(change) : number;
+  };
+  sum.set_pending(changed(sum.pending(), x.now != phase::idle || !x.error.empty()));
+  sum.set_running(changed(sum.running(), x.now == phase::running));
+  sum.set_failing(changed(sum.failing(), !x.error.empty()));
+  sum.set_held(changed(sum.held(), x.now == phase::held));
+  sum.set_waiting_for_rate(changed(sum.waiting_for_rate(), x.now == phase::throttled));
 }
 
 void effect_queue::enter(pending& x, phase next, int64_t at_ms) {
-  const std::array<timeline*, 5> lines{&idle_, nullptr, &waiting_, nullptr, &recording_};
+  if (rate_ && next == phase::waiting && at_ms <= now_ms()) {
+    next = phase::throttled;
+    at_ms = x.number != 0 && x.attempts < max_attempts_in_place ? x.called_ms
+                                                                : around_.node->time->now_ms();
+  }
+  const std::array<timeline*, 6> lines{&idle_, nullptr, &waiting_, nullptr, nullptr, &recording_};
   if (auto* line = lines.at(static_cast<size_t>(x.now)))
     line->erase(x.place);
+  if (rate_ && x.now == phase::throttled) {
+    rate_->remove(x.rate_key, x.place);
+    --throttled_;
+  }
+  count(x, -1);
   x.now = next;
+  count(x, 1);
   x.place = {at_ms, ++last_number_};
   if (auto* line = lines.at(static_cast<size_t>(next)))
     line->emplace(x.place, &x);
+  if (rate_ && next == phase::throttled) {
+    rate_->add(x.rate_key, x.place, x);
+    ++throttled_;
+  }
+}
+
+// -- the rate -------------------------------------------------------------------------------------
+
+void effect_queue::request_permits(bool may_start) {
+  if (!rate_ || !around_.is_running() || around_.executor->holds_rates())
+    return;
+  auto request = rate_->begin_request(may_start ? free_threads() : 0, now_ms());
+  if (!request)
+    return;
+  request->set_effect(std::to_string(effect_.number));
+  request->set_node(around_.node->node);
+  send_permit_request(std::make_shared<const EffectPermitsRequest>(std::move(*request)), 0);
+}
+
+/// The connection to a node that runs 0.4.0 refuses the request. The next partition then stands in.
+void effect_queue::send_permit_request(std::shared_ptr<const EffectPermitsRequest> request,
+                                       uint32_t skipped) {
+  const auto& routes = *around_.node->routes;
+  auto to = rate_address(effect_.number);
+  if (skipped > 0)
+    to = address_in_partition(rate_entity::kind,
+                              (routes.index_of(to) + skipped) % routes.partitions(),
+                              routes.partitions());
+  const outgoing_message message{number_of<EffectPermitsRequest>, request};
+  around_.ask(
+    std::move(to), message, permit_request_timeout_ms,
+    [this, &routes, request = std::move(request), skipped, executor = executors_](const answer& x) {
+      if (!rate_ || executor != executors_)
+        return;
+      if (x.code == UNSUPPORTED && skipped + 1 < routes.partitions()
+          && !routes.revisions().includes(added_in(*request->GetDescriptor())))
+        return send_permit_request(request, skipped + 1);
+      EffectPermits permits;
+      rate_->end_request(x.ok() && permits.ParseFromString(x.body) ? &permits : nullptr, now_ms());
+    });
+}
+
+std::optional<int64_t> effect_queue::next_rate_ms(bool may_start) const {
+  if (!rate_ || !around_.is_running())
+    return std::nullopt;
+  return rate_->next_ms(may_start ? free_threads() : 0, now_ms());
 }
 
 // -- attempts -------------------------------------------------------------------------------------
@@ -207,15 +338,29 @@ void effect_queue::tick() {
       enter(x, phase::waiting, now);
 }
 
-bool effect_queue::is_ready() const {
-  return around_.executor && running_.size() < effect_.options.concurrency && !waiting_.empty()
-         && waiting_.begin()->first.first <= now_ms();
+pending_effect* effect_queue::next_call() {
+  if (!around_.executor)
+    return nullptr;
+  const auto now = now_ms();
+  const auto has_due_call
+    = [&] { return !waiting_.empty() && waiting_.begin()->first.first <= now; };
+  if (!rate_)
+    return free_threads() > 0 && has_due_call() ? waiting_.begin()->second : nullptr;
+  while (has_due_call())
+    enter(*waiting_.begin()->second, phase::waiting, now);
+  return free_threads() > 0 && around_.is_running() && !around_.executor->holds_rates()
+           ? rate_->next_call(now)
+           : nullptr;
+}
+
+bool effect_queue::is_ready() {
+  return next_call() != nullptr;
 }
 
 void effect_queue::start_attempts() {
-  while (is_ready()) {
-    auto& x = *waiting_.begin()->second;
-    const auto is_standing = x.id->second == 0;
+  while (auto* next = next_call()) {
+    auto& x = *next;
+    const auto is_standing = x.number == 0;
     if (x.unfinished.size() >= (is_standing ? 1 : max_attempts_at_once)) {
       ++x.attempts;
       fail_attempt(x, "Earlier attempts have timed out, but have not returned.");
@@ -233,11 +378,12 @@ void effect_queue::start_attempts() {
 void effect_queue::start(pending& x) {
   effect_job job;
   job.effect = &effect_;
-  job.body = x.standing ? x.standing->body : parse_payload(x.call.request());
+  const auto call = open_call_of(x);
+  job.body = x.standing ? x.standing->body : parse_payload(call.request());
   ++x.attempts;
   if (!job.body)
     return fail_attempt(x, "This program cannot read the stored request.");
-  job.attempt = {x.call.idempotency_key(), x.id->first, x.attempts, effect_.options.timeout,
+  job.attempt = {call.idempotency_key(), x.caller(), x.attempts, effect_.options.timeout,
                  job.stop.get_token()};
   const auto number = ++last_number_;
   job.done = [to = caf::actor{around_.dispatcher}, effect = effect_.number,
@@ -248,23 +394,27 @@ void effect_queue::start(pending& x) {
   running_.emplace(number,
                    running_attempt{&x, timeout_ms ? now_ms() + *timeout_ms : INT64_MAX, job.stop});
   x.unfinished.push_back(number);
+  if (rate_)
+    rate_->begin_attempt(number, now_ms());
   enter(x, phase::running);
   attempts_metric_->inc();
   around_.executor->start(std::move(job));
 }
 
 void effect_queue::end_attempt(attempt_ended& ended) {
+  if (rate_)
+    rate_->end_attempt(ended.attempt, now_ms());
   const auto attempt = running_.extract(ended.attempt);
   if (!attempt || !attempt.mapped().call)
     return;
   auto& x = *attempt.mapped().call;
   const auto is_current = x.now == phase::running && x.unfinished.back() == ended.attempt;
   std::erase(x.unfinished, ended.attempt);
-  const auto is_standing = x.id->second == 0;
+  const auto is_standing = x.number == 0;
   // An interrupted function may mistake the interruption for a refusal. Its success still counts.
   const auto is_stopped = attempt.mapped().stop.stop_requested();
   if (ended.result && is_standing) {
-    clear_error(x);
+    set_error(x, {});
     x.attempts = 0;
     rest(x);
   } else if (ended.result
@@ -280,35 +430,40 @@ void effect_queue::end_attempt(attempt_ended& ended) {
 void effect_queue::fail_attempt(pending& x, const std::string& error) {
   const auto& options = effect_.options;
   failures_metric_->inc();
-  failing_ += x.error.empty() ? 1U : 0U;
-  x.error = error.empty() ? "The attempt failed." : storable_text(error);
-  if (x.id->second != 0 && options.max_attempts != 0 && x.attempts >= options.max_attempts)
+  set_error(x, error.empty() ? "The attempt failed." : storable_text(error));
+  if (x.number != 0 && options.max_attempts != 0 && x.attempts >= options.max_attempts)
     return finish(x, refuse(DEADLINE_EXCEEDED,
                             fmt::format("{} was given up after attempt {}, and may or may not have "
                                         "taken effect. The last error was: {}",
                                         name_, x.attempts, x.error)));
   if (around_.executor)
-    around_.executor->note_failure(effect_.number, x.id->first, x.attempts, x.error);
+    around_.executor->note_failure(effect_.number, x.caller(), x.attempts, x.error);
   const retry_policy retries{options.first_delay.count(), options.longest_delay.count()};
   enter(x, phase::waiting, now_ms() + retries.delay_ms(x.attempts));
 }
 
-void effect_queue::clear_error(pending& x) {
-  if (!std::exchange(x.error, {}).empty() && --failing_ == 0 && around_.executor)
+void effect_queue::set_error(pending& x, std::string error) {
+  const auto was_failing = !x.error.empty();
+  count(x, -1);
+  x.error = std::move(error);
+  count(x, 1);
+  if (!was_failing && !x.error.empty())
+    ++failing_;
+  else if (was_failing && x.error.empty() && --failing_ == 0 && around_.executor)
     around_.executor->note_recovery(effect_.number);
 }
 
 void effect_queue::finish(pending& x, attempt_result result) {
   if (x.now == phase::recording)
     return;
-  clear_error(x);
+  set_error(x, {});
   call_result outcome{effect_.number};
   if (result)
     outcome.reply = std::move(*result);
   else
     outcome.outcome = std::move(result.error());
-  x.result = result_command(x.id->first, x.id->second, x.call.flow(), around_.node->time->now_ms(),
-                            outcome);
+  x.result = result_command(x.caller(), x.number, open_call_of(x).flow(),
+                            around_.node->time->now_ms(), outcome);
   send_result(x);
 }
 
@@ -335,56 +490,54 @@ std::optional<int64_t> effect_queue::next_ms(bool is_paused) const {
 // -- for operators --------------------------------------------------------------------------------
 
 void effect_queue::show_metrics(bool is_paused) {
-  pending_metric_->value(static_cast<int64_t>(calls_.size() - idle_.size()));
+  pending_metric_->value(static_cast<int64_t>(size_ - idle_.size()));
   running_metric_->value(static_cast<int64_t>(running_.size()));
-  paused_metric_->value(is_paused ? static_cast<int64_t>(waiting_.size()) : 0);
+  paused_metric_->value(is_paused ? static_cast<int64_t>(waiting_.size() + throttled_) : 0);
+  throttled_metric_->value(static_cast<int64_t>(throttled_));
 }
 
 void effect_queue::describe(uint32_t partition, const std::string& after, size_t limit,
                             EffectsReport& out) const {
-  constexpr std::array states{"waiting", "held", "waiting", "running", "recording"};
-  auto& summary = *out.add_effects();
+  constexpr std::array states{"waiting", "held", "waiting", "waiting", "running", "recording"};
+  const auto& [calls, sum] = partitions_.at(partition);
+  auto& summary = *out.add_effects() = sum;
   summary.set_effect(name_);
-  std::map<std::string, const pending*> page;
-  for (const auto& [id, x] : calls_) {
-    if ((x.now == phase::idle && x.error.empty())
-        || around_.node->routes->index_of(id.first) != partition)
+  size_t listed = 0;
+  for (auto at = calls.upper_bound(after); at != calls.end() && listed < limit; ++at) {
+    const auto& [id, x] = *at;
+    if (x.now == phase::idle && x.error.empty())
       continue;
-    summary.set_pending(summary.pending() + 1);
-    summary.set_running(summary.running() + (x.now == phase::running ? 1 : 0));
-    summary.set_failing(summary.failing() + (x.error.empty() ? 0 : 1));
-    summary.set_held(summary.held() + (x.now == phase::held ? 1 : 0));
-    if (auto text = shown_id(id); text > after)
-      page.emplace(std::move(text), &x);
-    if (page.size() > limit)
-      page.erase(std::prev(page.end()));
-  }
-  for (const auto& [id, x] : page) {
+    ++listed;
+    const auto call = open_call_of(x);
     auto& row = *out.add_calls();
     row.set_id(id);
     row.set_effect(name_);
-    row.set_state(states.at(static_cast<size_t>(x->now)));
-    row.set_attempts(x->attempts);
-    row.set_error(x->error);
-    if (x->now == phase::waiting)
-      row.set_retry_in_ms(std::max<int64_t>(x->place.first - now_ms(), 0));
-    row.set_called_ms(x->call.flow().time_ms());
-    row.set_idempotency_key(x->call.idempotency_key());
-    row.set_flow(x->call.flow().correlation());
+    row.set_state(states.at(static_cast<size_t>(x.now)));
+    row.set_waits_for_rate(x.now == phase::throttled);
+    row.set_attempts(x.attempts);
+    row.set_error(x.error);
+    if (x.now == phase::waiting)
+      row.set_retry_in_ms(std::max<int64_t>(x.place.first - now_ms(), 0));
+    row.set_called_ms(call.flow().time_ms());
+    row.set_idempotency_key(call.idempotency_key());
+    row.set_flow(call.flow().correlation());
     row.set_node(around_.node->node);
   }
 }
 
+/// A call that waits for the rate has no delay to skip, and keeps its place.
 uint32_t effect_queue::retry(uint32_t partition, const std::string& id) {
-  uint32_t count = 0;
-  for (auto& [key, x] : calls_)
-    if ((x.now == phase::held || x.now == phase::waiting)
-        && around_.node->routes->index_of(key.first) == partition
-        && (id.empty() || shown_id(key) == id)) {
+  auto& calls = partitions_.at(partition).calls;
+  const auto [first, last]
+    = id.empty() ? std::pair{calls.begin(), calls.end()} : calls.equal_range(id);
+  uint32_t found = 0;
+  for (auto& [key, x] : std::ranges::subrange{first, last}) {
+    const auto is_delayed = x.now == phase::held || x.now == phase::waiting;
+    found += is_delayed || x.now == phase::throttled ? 1 : 0;
+    if (is_delayed)
       enter(x, phase::waiting, std::min(x.place.first, now_ms()));
-      ++count;
-    }
-  return count;
+  }
+  return found;
 }
 
 } // namespace touchline::actors

@@ -46,6 +46,7 @@ void add_report(const EffectsReport& part, EffectsReport& sum) {
         total.set_running(total.running() + x.running());
         total.set_failing(total.failing() + x.failing());
         total.set_held(total.held() + x.held());
+        total.set_waiting_for_rate(total.waiting_for_rate() + x.waiting_for_rate());
       }
   sum.mutable_calls()->MergeFrom(part.calls());
   sum.mutable_missing_partitions()->MergeFrom(part.missing_partitions());
@@ -101,24 +102,24 @@ void effect_dispatcher::take_question(const effects_question& question,
     return job->reply(
       {OVERLOADED, "Too many lists of effects are being made. Retry in a few seconds."});
   ++surveys_;
-  ask(std::string{effect_control_address},
-      {number_of<PausedEffectsGet>, std::make_shared<const PausedEffectsGet>()}, survey_timeout_ms,
-      [this, job, numbers = *effects](const answer& x) {
-        if (!x.ok()) {
-          --surveys_;
-          return job->reply({x.code, x.text});
-        }
-        PausedEffects pauses;
-        pauses.ParseFromString(x.body);
-        for (const auto number : numbers) {
-          auto& summary = *job->report.add_effects();
-          const auto* pause = find_pause(pauses, number);
-          summary.set_effect(catalogue_data::find(number)->name);
-          summary.set_paused(pause != nullptr);
-          summary.set_paused_by_restore(pause && pause->by_restore());
-        }
-        begin_survey(job);
-      });
+  around_.ask(std::string{effect_control_address},
+              {number_of<PausedEffectsGet>, std::make_shared<const PausedEffectsGet>()},
+              survey_timeout_ms, [this, job, numbers = *effects](const answer& x) {
+                if (!x.ok()) {
+                  --surveys_;
+                  return job->reply({x.code, x.text});
+                }
+                PausedEffects pauses;
+                pauses.ParseFromString(x.body);
+                for (const auto number : numbers) {
+                  auto& summary = *job->report.add_effects();
+                  const auto* pause = find_pause(pauses, number);
+                  summary.set_effect(catalogue_data::find(number)->name);
+                  summary.set_paused(pause != nullptr);
+                  summary.set_paused_by_restore(pause && pause->by_restore());
+                }
+                begin_survey(job);
+              });
 }
 
 /// One call more than a page tells whether there is another page.
@@ -144,18 +145,18 @@ void effect_dispatcher::begin_survey(const std::shared_ptr<survey>& job) {
   const outgoing_message question{number_of_message(job->question),
                                   {job, body_of_message(job->question)}};
   for (uint32_t i = 0; i < partitions; ++i)
-    ask(address_in_partition(effect_control::kind, i, partitions), question, survey_timeout_ms,
-        [this, job, i](const answer& x) {
-          if (EffectsReport part; x.ok() && part.ParseFromString(x.body))
-            add_report(part, job->report);
-          else
-            job->report.add_missing_partitions(i);
-          keep_first_calls(job->report, job->page.limit() + 1);
-          if (--job->unanswered > 0)
-            return;
-          --surveys_;
-          job->finish();
-        });
+    around_.ask(address_in_partition(effect_control::kind, i, partitions), question,
+                survey_timeout_ms, [this, job, i](const answer& x) {
+                  if (EffectsReport part; x.ok() && part.ParseFromString(x.body))
+                    add_report(part, job->report);
+                  else
+                    job->report.add_missing_partitions(i);
+                  keep_first_calls(job->report, job->page.limit() + 1);
+                  if (--job->unanswered > 0)
+                    return;
+                  --surveys_;
+                  job->finish();
+                });
 }
 
 } // namespace touchline::actors

@@ -27,6 +27,8 @@ public:
   /// Its clock stands still, so that nothing times out.
   int64_t now_ms() const override { return 0; }
 
+  bool is_stopping() const override { return true; }
+
   bool offers(uint32_t) const override { return false; }
 
   void note_progress(bool is_busy, std::optional<int64_t>) override {

@@ -23,6 +23,11 @@ enum class attempt_fault : uint8_t { repeated, slow, failing, lost, timed_out };
 
 } // namespace
 
+bool has_rated_effects() {
+  return std::ranges::any_of(actors::installed_effects(),
+                             [](const auto& x) { return x.options.rate.attempts != 0; });
+}
+
 /// A dispatcher keeps it for a moment after its node has crashed.
 struct simulated_effects::executor final : actors::effect_executor {
   executor(simulated_effects& effects, uint32_t id)
@@ -37,6 +42,11 @@ struct simulated_effects::executor final : actors::effect_executor {
 
   int64_t now_ms() const override { return calendar.now_ms(); }
   bool skips_time() const override { return true; }
+  bool holds_rates() const override { return !owner || owner->holds_rates_; }
+
+  void note_rate_wait(std::optional<int64_t> due_ms) override {
+    rate_ms = due_ms.value_or(INT64_MAX);
+  }
 
   void note_progress(bool has_work, std::optional<int64_t> due_ms) override {
     is_busy = has_work;
@@ -49,6 +59,7 @@ struct simulated_effects::executor final : actors::effect_executor {
   uint32_t node;
   bool is_busy = false;
   int64_t next_ms = INT64_MAX;
+  int64_t rate_ms = INT64_MAX;
 };
 
 simulated_effects::simulated_effects(simulated_cluster& cluster, planned_crashes& crashes,
@@ -83,6 +94,14 @@ void simulated_effects::node_started(uint32_t node) {
   cluster_.node(node).runtime().run_effects(executors_[node]);
 }
 
+void simulated_effects::time_skipped() {
+  if (!has_rated_effects())
+    return;
+  for (const auto& [node, x] : executors_)
+    if (cluster_.is_up(node))
+      cluster_.node(node).runtime().run_effects(x);
+}
+
 void simulated_effects::node_ended(uint32_t node) {
   if (const auto ended = executors_.extract(node))
     ended.mapped()->owner = nullptr;
@@ -99,6 +118,7 @@ void simulated_effects::start(uint32_t node, actors::effect_job job) {
   if (found == fakes_.end())
     return refuse_unfaked(job);
   job.attempt.settings = settings_;
+  rated_attempts_ += job.effect->options.rate.attempts != 0 ? 1 : 0;
   starting_.push_back({node, std::move(job), found->second, executors_.at(node)});
   // A fake that sends a message runs the cluster, which cannot be done in the dispatcher's step.
   cluster_.after(0, [this] {
@@ -150,10 +170,12 @@ void simulated_effects::plan(attempt& x) {
   }
 }
 
-/// A random fault delays a result, but never uses up the call's last attempt.
+/// A random fault delays a result, but never uses up the call's last attempt. With a rate, it does
+/// not delay or repeat the function within an attempt, so that a fake can check the rate.
 void simulated_effects::add_fault(attempt& x) {
   const auto& options = x.job.effect->options;
   const auto number = x.job.attempt.number;
+  const auto has_rate = options.rate.attempts != 0;
   auto worst = attempt_fault::timed_out;
   if (x.end_ms > now_ms())
     worst = attempt_fault::repeated;
@@ -165,12 +187,12 @@ void simulated_effects::add_fault(attempt& x) {
   auto& chance = cluster_.chance();
   switch (static_cast<attempt_fault>(chance.between(0, static_cast<int64_t>(worst)))) {
     case attempt_fault::repeated:
-      ++x.repeats;
+      x.repeats += has_rate ? 0 : 1;
       return;
     case attempt_fault::slow:
       x.end_ms
         += chance.between(0, std::min<int64_t>(max_added_delay_ms, options.timeout.count() / 2));
-      x.acts = chance.chance(500) ? acting::at_start : acting::at_end;
+      x.acts = has_rate || chance.chance(500) ? acting::at_start : acting::at_end;
       break;
     case attempt_fault::failing:
       x.acts = acting::never;
@@ -180,7 +202,7 @@ void simulated_effects::add_fault(attempt& x) {
       break;
     case attempt_fault::timed_out:
       x.end_ms = INT64_MAX;
-      x.acts = chance.chance(500) ? acting::at_start : acting::at_end;
+      x.acts = has_rate || chance.chance(500) ? acting::at_start : acting::at_end;
       break;
   }
   x.has_fault = true;
@@ -257,12 +279,19 @@ bool simulated_effects::is_busy() const {
 }
 
 std::optional<int64_t> simulated_effects::next_ms() const {
-  auto next = INT64_MAX;
+  auto next = next_rate_ms().value_or(INT64_MAX);
   for (const auto& [node, x] : executors_)
     next = std::min(next, x->next_ms);
   for (const auto& x : running_)
     next = std::min(next, x.end_ms);
   return next == INT64_MAX ? std::nullopt : std::optional{next};
+}
+
+std::optional<int64_t> simulated_effects::next_rate_ms() const {
+  auto next = INT64_MAX;
+  for (const auto& [node, x] : executors_)
+    next = std::min(next, x->rate_ms);
+  return holds_rates_ || next == INT64_MAX ? std::nullopt : std::optional{next};
 }
 
 bool simulated_effects::is_recovering() const {

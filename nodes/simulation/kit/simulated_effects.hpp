@@ -14,6 +14,9 @@
 
 namespace touchline::simulated {
 
+/// Whether any effect of the application has a rate.
+bool has_rated_effects();
+
 class simulated_effects {
 public:
   simulated_effects(simulated_cluster& cluster, planned_crashes& crashes, event_log& log);
@@ -28,14 +31,29 @@ public:
   /// Whether attempts get random faults.
   void set_faults(bool has_faults) noexcept { has_faults_ = has_faults; }
 
+  /// Whether calls keep waiting for their rates, even when it is their turn.
+  void hold_rates(bool is_held) noexcept { holds_rates_ = is_held; }
+
+  /// The calendar has jumped, which the dispatchers' own timers do not notice.
+  void time_skipped();
+
   void node_started(uint32_t node);
   void node_ended(uint32_t node);
 
   /// Whether a result is being recorded, or an attempt is about to start.
   bool is_busy() const;
 
-  /// The next retry, timeout or end of an attempt, by the calendar.
+  /// The next retry, timeout or end of an attempt, or turn of a rate, by the calendar.
   std::optional<int64_t> next_ms() const;
+
+  /// When a call that waits for its rate may get further, by the calendar.
+  std::optional<int64_t> next_rate_ms() const;
+
+  /// The attempts that effects with a rate have started.
+  uint64_t rated_attempts() const noexcept { return rated_attempts_; }
+
+  /// The retries after all random faults so far are due by then.
+  int64_t recovered_ms() const noexcept { return recovered_ms_; }
 
   /// Whether an attempt or retry is outstanding because of a random fault.
   bool is_recovering() const;
@@ -94,8 +112,9 @@ private:
   std::list<attempt> starting_;
   std::list<attempt> running_;
   uint64_t clients_ = 0;
-  /// The retries after all random faults so far are due by then.
+  uint64_t rated_attempts_ = 0;
   int64_t recovered_ms_ = 0;
+  bool holds_rates_ = false;
   bool has_faults_ = false;
   bool is_polling_ = false;
 };

@@ -3,6 +3,7 @@
 #include "actors/runtime/client.hpp"
 #include "actors/runtime/effects/effect_control.hpp"
 #include "actors/runtime/effects/effect_dispatcher.hpp"
+#include "actors/runtime/effects/rate_entity.hpp"
 #include "actors/runtime/partitions/placement.hpp"
 #include "actors/runtime/time/deadline_table.hpp"
 #include "messages/runtime/codec.hpp"
@@ -10,6 +11,7 @@
 #include "nodes/simulation/kit/kit_views.hpp"
 #include "nodes/simulation/simulation_run.hpp"
 
+#include <caf/detail/scope_guard.hpp>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -36,6 +38,10 @@ constexpr int64_t max_faulty_settling_ms = 20'000;
 /// a timer with a short period would keep it from settling.
 constexpr int64_t timer_grace_ms = 2'000;
 
+/// Settling waits this long for calls that wait for a rate, which covers a new leader's pause. A
+/// longer queue stays as it is.
+constexpr int64_t max_rate_wait_ms = 10'000;
+
 /// A deferred command waits for its answer through this many skips to the next timer or retry.
 constexpr int max_skips_for_answer = 100;
 
@@ -50,9 +56,11 @@ cluster_options options_of_test(uint64_t seed, const testing::simulation_options
   return out;
 }
 
-bool has_standing_effects() {
-  return std::ranges::any_of(actors::installed_kinds().all(),
-                             &actors::entity_kind::has_standing_effect);
+/// Whether a new leader's dispatcher has work that no message announces.
+bool has_work_for_new_leaders() {
+  return has_rated_effects()
+         || std::ranges::any_of(actors::installed_kinds().all(),
+                                &actors::entity_kind::has_standing_effect);
 }
 
 } // namespace
@@ -66,7 +74,9 @@ test_cluster::test_cluster(uint64_t seed, const testing::simulation_options& opt
   watchers_.log = &log_;
   watchers_.on_decision = [this](const std::string& address) {
     dispatchers_lag_ = dispatchers_lag_ || address == actors::effect_control_address;
-    aim_at(address);
+    // A rate's records would use up the crashes that are meant for the application.
+    if (kind_of(address) != actors::rate_entity::kind)
+      aim_at(address);
   };
   cluster_.set_observer(this);
   for (uint32_t node = 1; node <= cluster_.nodes(); ++node)
@@ -85,7 +95,7 @@ test_cluster::~test_cluster() {
 
 void test_cluster::node_started(uint32_t node) {
   cluster_.note(node, "starts");
-  dispatchers_lag_ = dispatchers_lag_ || has_standing_effects();
+  dispatchers_lag_ = dispatchers_lag_ || has_work_for_new_leaders();
   effects_.node_started(node);
 }
 
@@ -254,7 +264,7 @@ void test_cluster::end_faults() {
   aimed_crashes_left_ = 0;
   if (faults_ && faults_->is_active()) {
     faults_->end();
-    dispatchers_lag_ = dispatchers_lag_ || has_standing_effects();
+    dispatchers_lag_ = dispatchers_lag_ || has_work_for_new_leaders();
   }
   for (uint32_t node = 1; node <= cluster_.nodes(); ++node)
     cluster_.node(node).clock().synchronize_with(calendar_);
@@ -288,19 +298,34 @@ bool test_cluster::settle(const condition& is_interrupted, std::optional<int64_t
   if (is_restless_)
     return false;
   const auto began_ms = now_ms();
-  const auto began_us = cluster_.now_us();
+  auto began_us = cluster_.now_us();
   const auto end_us = end_ms ? began_us + (*end_ms - began_ms) * millisecond : INT64_MAX;
   const auto limit_us = [this, before = crashes_.count()] {
     return max_settling_us
            + settling_us_per_crash * std::min(crashes_.count() - before, max_extending_crashes);
   };
+  const auto release_rates
+    = caf::detail::make_scope_guard([this] { effects_.hold_rates(has_stopped_rates_); });
+  auto rates_from_ms = began_ms;
+  auto crashes = crashes_.count();
+  auto rated_attempts = effects_.rated_attempts();
   for (auto last_due_ms = began_ms + timer_grace_ms; cluster_.now_us() - began_us < limit_us();) {
+    if (std::exchange(crashes, crashes_.count()) != crashes_.count())
+      rates_from_ms = now_ms();
+    const auto rates_until_ms = std::max(rates_from_ms, effects_.recovered_ms()) + max_rate_wait_ms;
+    effects_.hold_rates(has_stopped_rates_ || (!end_ms && now_ms() > rates_until_ms));
+    // A long queue keeps the cluster busy for a good reason.
+    if (end_ms
+        && std::exchange(rated_attempts, effects_.rated_attempts()) != effects_.rated_attempts())
+      began_us = cluster_.now_us();
     effects_.set_faults(faults_ && !is_finished_ && now_ms() - began_ms < max_faulty_settling_ms);
     auto wait_us = poll_us;
     if (is_idle(std::min(now_ms(), last_due_ms))) {
       if (std::exchange(dispatchers_lag_, false)) {
         wait_us = 2 * actors::pause_check_ms * millisecond;
-      } else if (!end_ms && effects_.is_recovering()) {
+      } else if (!end_ms
+                 && (effects_.is_recovering()
+                     || effects_.next_rate_ms().value_or(INT64_MAX) <= rates_until_ms)) {
         skip_to(next_due_ms().value_or(0));
         last_due_ms = now_ms() + timer_grace_ms;
       } else {
@@ -347,6 +372,7 @@ std::optional<int64_t> test_cluster::next_due_ms() {
 
 void test_cluster::skip_to(int64_t time_ms) {
   calendar_.jump(std::max<int64_t>(time_ms - now_ms(), 0));
+  effects_.time_skipped();
 }
 
 void test_cluster::unload() {
@@ -373,6 +399,7 @@ std::vector<std::string> test_cluster::finish() {
   crashes_.stop();
   // No more timers may become due while the outboxes are cleared.
   calendar_.set_speed(0);
+  has_stopped_rates_ = true;
   for (int i = 0; settle() && i < max_upkeeps && has_outbox_marks(cluster_); ++i)
     cluster_.run_for(300 * millisecond);
   calendar_.set_speed(1'000);

@@ -88,6 +88,8 @@ private:
   bool is_finished_ = false;
   /// The cluster failed to settle once, and is not waited for again.
   bool is_restless_ = false;
+  /// The calendar has stopped, so no call may wait for its rate.
+  bool has_stopped_rates_ = false;
   /// The dispatchers may not know yet of a changed pause, or of a new leader's standing effects.
   bool dispatchers_lag_ = false;
 };

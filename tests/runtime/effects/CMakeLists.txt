@@ -11,3 +11,9 @@ touchline_node_test(many_targets_test many_targets_test.mjs NEEDS effects_shop L
 touchline_node_test(running_effects_test running_test.mjs NEEDS effects_shop LABELS cluster)
 touchline_node_test(sent_replies_test sent_replies_test.mjs NEEDS effects_shop)
 touchline_node_test(stored_effects_test stored_test.mjs NEEDS effects_shop LABELS cluster)
+touchline_node_test(real_rates_test rates_test.mjs NEEDS effects_shop LABELS cluster)
+
+# Rates and keys on simulated clusters.
+touchline_catalogue(rates_messages rates.proto)
+touchline_tests(rate_tests TESTS effect_keys_test effect_rates_test rate_leaders_test
+  SOURCES rates_application.cpp LINKS rates_messages touchline_testing)

@@ -116,13 +116,17 @@ struct shelf {
 int main(int argc, char** argv) {
   using namespace std::chrono_literals;
   touchline::application app{"shop", shop_messages()};
+  // With NOTIFY_RATE, notifications are limited to five a second.
+  const touchline::effect_rate rate{std::getenv("NOTIFY_RATE") ? 5U : 0U, 1s};
   app.workflow<shop::handle_order>("order")
     .entity<shop::shelf>()
     .effect<shop::Pay>(shop::call_service<shop::Pay>,
                        {.concurrency = 2, .timeout = 1h, .first_delay = 1h, .longest_delay = 1h})
-    .effect<shop::Notify>(
-      shop::call_service<shop::Notify>,
-      {.timeout = 1s, .first_delay = 50ms, .longest_delay = 100ms, .is_safe_to_repeat = true})
+    .effect<shop::Notify>(shop::call_service<shop::Notify>, {.timeout = 1s,
+                                                             .first_delay = 50ms,
+                                                             .longest_delay = 100ms,
+                                                             .is_safe_to_repeat = true,
+                                                             .rate = rate})
     .setting("service")
     .setting("api-key", {.is_secret = true})
     .setting("currency", {.default_value = "GBP"});
