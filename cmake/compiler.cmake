@@ -4,5 +4,6 @@ set(oldest_Clang 22)
 set(oldest ${oldest_${CMAKE_CXX_COMPILER_ID}})
 if(NOT oldest OR CMAKE_CXX_COMPILER_VERSION VERSION_LESS oldest)
   message(FATAL_ERROR "Touchline needs GCC ${oldest_GNU} or later, but ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_ID} "
-    "${CMAKE_CXX_COMPILER_VERSION}. Put a newer g++ first in PATH, or name it in CXX, and configure with --fresh.")
+    "${CMAKE_CXX_COMPILER_VERSION}. Older compilers can miscompile co_await. "
+    "Put a newer g++ first in PATH, or name it in CXX, and configure with --fresh.")
 endif()

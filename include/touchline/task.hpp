@@ -1,6 +1,11 @@
 // What a workflow can `co_await`: a call, a sleep, a signal, or one of its own coroutines.
 #pragma once
 
+// GCC 12 runs both branches of `co_await (a ? b : c)`, without a warning.
+#if defined(__GNUC__) && !defined(__clang__) && __GNUC__ < 16
+#error "Older versions of GCC can miscompile co_await. Build with GCC 16 or later."
+#endif
+
 #include "touchline/detail/workflow_context.hpp"
 
 #include <coroutine>

@@ -1,0 +1,65 @@
+// GCC 12 runs both branches of `co_await (a ? b : c)`. The supported compilers must get that right, and every way of
+// building an application must refuse GCC 12.
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import path from 'node:path';
+import { after, before, describe, test } from 'node:test';
+import { cached } from '../../support/build_settings.mjs';
+import { Installed } from '../packaging/installed.mjs';
+import { attempt, Project, skip, source, succeed, useCompilerCache, useFastLinker } from './project.mjs';
+
+const needs = program => ({ skip: spawnSync(program, ['--version']).status !== 0 && `${program} is not installed` });
+
+describe('a workflow that awaits conditional expressions', { skip }, () => {
+  let installed;
+  const copy = name => new Project(path.join(source, 'tests/data/conditionals'), path.join(installed.folder, name));
+  const options = compiler => ['-GNinja', `-DCMAKE_PREFIX_PATH=${installed.prefix}`, `-DCMAKE_CXX_COMPILER=${compiler}`];
+
+  before(() => {
+    installed = new Installed();
+    useCompilerCache(installed.folder);
+    useFastLinker();
+  });
+  after(() => installed?.remove());
+
+  for (const compiler of [cached('CMAKE_CXX_COMPILER'), 'clang++-22'])
+    test(`takes only one branch with ${compiler}`, needs(compiler), () => {
+      const project = copy(path.basename(compiler));
+      project.configure(...options(compiler));
+      project.compile();
+      const run = speed => succeed(path.join(project.build, 'conditionals'), [speed]).trim().split('\n').join(', ');
+      assert.equal(run('express'), 'books hare, books swift, books jet, builds hare, builds swift');
+      assert.equal(run('slow'), 'books tortoise, books snail, books barge, builds snail, builds tortoise');
+    });
+
+  function assertRefused({ status, text }) {
+    assert.notEqual(status, 0);
+    const message = text.replaceAll(/\s+/gu, ' ');
+    assert.match(message, /co_await/u);
+    assert.match(message, /GCC 16 or later/u);
+  }
+
+  const configureWithGcc12 = project =>
+    attempt('cmake', ['-S', project.folder, '-B', project.build, ...options('g++-12')]);
+
+  test('is refused by find_package with GCC 12', needs('g++-12'), () => {
+    assertRefused(configureWithGcc12(copy('found')));
+  });
+
+  test('is refused by FetchContent with GCC 12', needs('g++-12'), () => {
+    const project = copy('fetched');
+    project.edit(
+      'CMakeLists.txt',
+      /find_package.*/u,
+      `include(FetchContent)
+FetchContent_Declare(touchline SOURCE_DIR "${source}")
+FetchContent_MakeAvailable(touchline)`
+    );
+    assertRefused(configureWithGcc12(project));
+  });
+
+  test('is refused by the headers with GCC 12', needs('g++-12'), () => {
+    const words = ['-std=c++20', '-E', '-o', '/dev/null', `-I${installed.prefix}/include`, '-xc++', '-'];
+    assertRefused(attempt('g++-12', words, { input: '#include <touchline/workflow.hpp>\n' }));
+  });
+});
