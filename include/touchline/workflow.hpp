@@ -329,7 +329,8 @@ actors::entity_kind kind_of_function(task<> (*function)(Handle&, Start), std::st
     return actors::started_workflow{handle, function(*handle, std::move(start)).state()};
   };
   return actors::kind_of_workflow({std::move(name), number_of<Start>, Start::descriptor(),
-                                   &Status::default_instance(), options, begin});
+                                   &Status::default_instance(), options, begin,
+                                   std::same_as<Handle, workflow_for<Start, Status>>});
 }
 
 template <class Function>

@@ -4,6 +4,7 @@
 #include "touchline/task.hpp"
 
 #include <cstddef>
+#include <memory>
 #include <optional>
 #include <stdexcept>
 #include <string>
@@ -101,10 +102,11 @@ public:
       message_{std::move(message)} {}
 
   /// Calls the compensation now, without a timeout. It is then withdrawn, unless it is refused in a
-  /// way that would pause the workflow.
+  /// way that would pause the workflow. Only after a refusal does another `run` call it again.
   task<result_of_call<Message>> run() const {
-    return detail::task_of_call<Message>(
-      actors::workflow_context::current().run_compensation(number_, message_));
+    if (auto& call = *last_call_; !call || (*call && (*call)->outcome.code != OK))
+      call = actors::workflow_context::current().run_compensation(number_, message_);
+    return detail::task_of_call<Message>(*last_call_);
   }
 
   /// Withdraws the compensation without calling it.
@@ -113,6 +115,7 @@ public:
 private:
   size_t number_;
   outgoing_message message_;
+  std::shared_ptr<actors::step_result> last_call_ = std::make_shared<actors::step_result>();
 };
 
 } // namespace touchline

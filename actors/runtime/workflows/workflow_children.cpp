@@ -28,8 +28,12 @@ call_result result_of_child(call_result start, const call_result& end) {
   if (!reply)
     return start.outcome.code != OK ? start : call_result{start.number, {}, reply.error()};
   const auto ended = to_result(reply->outcome());
+  // Only the start's refusal can be translated.
   if (ended.outcome.code != OK)
-    return {start.number, {}, ended.outcome};
+    return {start.number,
+            {},
+            start.outcome.text == ended.outcome.text && start.outcome.code != OK ? start.outcome
+                                                                                 : ended.outcome};
   const auto* wanted = catalogue_data::find(start.number)->reply_descriptor;
   const auto* status = catalogue_data::find(ended.number);
   if (!wanted)

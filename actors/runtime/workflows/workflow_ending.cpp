@@ -6,8 +6,10 @@
 #include "messages/runtime/payload.hpp"
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <ranges>
 #include <stdexcept>
 #include <utility>
 
@@ -24,11 +26,16 @@ refusal too_late_to_cancel(const std::string& address) {
                  {{"address", address}})};
 }
 
-bool is_too_late(const refusal& why) {
-  if (why.code != CONFLICT)
-    return false;
-  const auto code = why.text.code();
-  return code == workflow_has_ended({}).text.code() || code == too_late_to_cancel({}).text.code();
+std::string too_late_for(const refusal& why) {
+  const auto code = why.code == CONFLICT ? why.text.code() : "";
+  if (code.empty()
+      || (code != workflow_has_ended({}).text.code() && code != too_late_to_cancel({}).text.code()))
+    return {};
+  const auto parsed = nlohmann::json::parse(why.text.json(), nullptr, false);
+  const nlohmann::json::json_pointer address{"/parameters/address"};
+  return parsed.contains(address) && parsed[address].is_string()
+           ? parsed[address].get<std::string>()
+           : "";
 }
 
 std::optional<int64_t> cancel_timeout_ms(const workflow_definition& definition) {
@@ -109,6 +116,20 @@ void workflow_run::cancel(const WorkflowInput& input) {
   is_cancellation_final_ = cancel_children();
 }
 
+bool workflow_run::can_abandon() const {
+  return (cancellation_ || failure_)
+         && std::ranges::any_of(calls_ | std::views::values, &open_call::can_be_abandoned);
+}
+
+void workflow_run::abandon_calls() {
+  if (!can_abandon())
+    return;
+  is_cancellation_final_ = is_cancellation_final_ || is_cancelling();
+  for (auto& [step, call] : calls_)
+    if (call.can_be_abandoned())
+      abandon(call);
+}
+
 void workflow_run::settle() {
   if (stage_ == WorkflowTurn::RUNNING) {
     // A loop of restarts never completes, so a cancellation goes before a restart.
@@ -136,7 +157,10 @@ void workflow_run::complete() {
     *start.mutable_message() = message_payload(restart_->number, *restart_->body);
     start.set_account(account_);
     start.set_step(steps_);
-    start.set_run(run_);
+    if (run_ != 0) {
+      start.mutable_run()->set_number(run_);
+      start.mutable_run()->set_keys(keys_run_);
+    }
   }
   for (auto& [request, signal] : std::exchange(signals_, {})) {
     if (restart_)
@@ -170,8 +194,9 @@ void workflow_run::wind_down() {
 
 void workflow_run::end_compensation(const open_call& call, const WorkflowInput& result) {
   const auto code = result.outcome().code();
-  // NOT_FOUND means that there is nothing to undo.
-  const auto is_done = code == OK || code == NOT_FOUND || result.is_too_late();
+  // There is nothing to undo in a receiver that does not exist or has finished.
+  const auto is_done
+    = code == OK || code == NOT_FOUND || (!call.to.empty() && result.too_late_for() == call.to);
   if (!has_wound_down_) {
     if (is_done)
       dismiss_compensation(call.compensation);

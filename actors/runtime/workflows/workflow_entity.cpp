@@ -23,7 +23,10 @@ namespace {
 
 constexpr const char* deadline_timer = "deadline";
 constexpr const char* expiry_timer = "expiry";
-constexpr const char* abandon_timer = "abandon";
+constexpr const char* cancel_timer = "cancel";
+
+/// Calls cannot be abandoned before `upgrade finish`, so their timer starts again for this long.
+constexpr int64_t upgrade_wait_ms = 60'000;
 
 /// A workflow that ends in its first turn is kept this long, so that its parent can ask for its
 /// result.
@@ -41,6 +44,14 @@ WorkflowInput input_of(WorkflowInput::Kind kind, const std::string& step = {}) {
   input.set_kind(kind);
   input.set_step(number);
   return input;
+}
+
+/// See `workflow_run::tag_of`.
+uint32_t run_of_tag(std::string_view tag) {
+  uint32_t run = 0;
+  if (const auto point = tag.find('.'); point != std::string_view::npos)
+    std::from_chars(tag.data() + point + 1, tag.data() + tag.size(), run);
+  return run;
 }
 
 /// The sender of the message that is being decided gets its answer directly, or waits.
@@ -95,20 +106,28 @@ public:
     begin_decision();
     if (timer.name == deadline_timer)
       return advance(head, input_of(WorkflowInput::DEADLINE));
-    if (timer.name == abandon_timer)
+    if (timer.name == cancel_timer && allows_children_and_reruns(head))
       return advance(head, input_of(WorkflowInput::ABANDON));
-    if (timer.name != expiry_timer)
-      return advance(head, input_of(WorkflowInput::TIMER, timer.name));
     encoded_decision out;
-    out.ends_entity = true;
+    if (timer.name == cancel_timer)
+      out.timers.push_back(
+        {cancel_timer, has_ended(state_.stage()) ? 0 : head.time_ms + upgrade_wait_ms});
+    else if (timer.name == expiry_timer)
+      out.ends_entity = true;
+    else
+      return advance(head, input_of(WorkflowInput::TIMER, timer.name));
     return out;
   }
 
   workflow_decision take_reply(const header& head, const call_result& result) override {
     begin_decision();
+    // An effect that a failed child has sent can end after the child has been started again.
+    if (run_of_tag(result.tag) != state_.run())
+      return {};
     auto input = input_of(WorkflowInput::RESULT, result.tag);
     *input.mutable_outcome() = to_outcome(result);
-    input.set_is_too_late(allows_children_and_reruns(head) && is_too_late(result.outcome));
+    if (allows_children_and_reruns(head))
+      input.set_too_late_for(too_late_for(result.outcome));
     return advance(head, std::move(input));
   }
 
@@ -163,8 +182,7 @@ private:
     std::deque<WorkflowInput> queue;
     /// A run begins with this decision.
     bool is_new = false;
-    /// See `workflow_run::waits_to_compensate`.
-    bool was_waiting = false;
+    bool has_cancel_timer = false;
     int restarts = 0;
     encoded_decision out = {};
   };
@@ -295,7 +313,7 @@ private:
     auto& first = events_.front();
     *first.mutable_rewind() = std::move(plan.rewind);
     if (is_started_by_parent)
-      note_parent(head, first);
+      note_parent(*definition_, head, first);
     first.mutable_queued()->Add(plan.inputs.begin(), plan.inputs.end());
     now.queue.append_range(plan.inputs);
     const auto problem = run_queue(head, now);
@@ -315,10 +333,10 @@ private:
                  state_.open_calls(),
                  state_.status().body(),
                  {state_.queue().begin(), state_.queue().end()},
-                 state_.stage() == WorkflowTurn::NOT_STARTED};
+                 state_.stage() == WorkflowTurn::NOT_STARTED,
+                 state_.has_cancel_timer()};
     auto problem = restore_run(head.to);
     is_run_ahead_ = true;
-    now.was_waiting = run_ && run_->waits_to_compensate();
     if (problem.empty())
       problem = run_queue(head, now);
     if (problem.empty() && input) {
@@ -332,7 +350,7 @@ private:
     if (now.is_new) {
       if (auto why = refusal_of_start(head, problem))
         return tl::unexpected{std::move(*why)};
-      note_parent(head, events_.front());
+      note_parent(*definition_, head, events_.front());
     }
     return finish_decision(head, problem, std::move(input), now);
   }
@@ -395,6 +413,11 @@ private:
     event.set_paused(storable_text(run_->refused_compensation()));
     const auto is_current = allows_children_and_reruns(head);
     event.set_is_cancelling(is_current && run_->is_cancelling());
+    set_cancel_timer(head, now);
+    event.set_has_cancel_timer(is_current && now.has_cancel_timer);
+    event.set_ended_ms(is_current && has_failed(taken.turn.stage()) ? head.time_ms : 0);
+    for (auto& step : *taken.turn.mutable_steps())
+      step.set_is_compensation(is_current && step.is_compensation());
     if (const auto& failure = run_->failure(); failure && now.stage != WorkflowTurn::COMPENSATING) {
       event.set_failure(failure->text.text());
       event.set_failure_code(is_current ? static_cast<uint32_t>(failure->code) : 0);
@@ -418,16 +441,13 @@ private:
       const auto shortest_ms = events_.front().has_parent() ? shortest_child_expiry_ms : 0;
       timers.push_back({expiry_timer, head.time_ms + std::max(*delay_ms, shortest_ms), true});
     }
+  }
+
+  void set_cancel_timer(const header& head, progress& now) const {
     const auto delay_ms = cancel_timeout_ms(*definition_);
-    if (!delay_ms || !allows_children_and_reruns(head))
-      return;
-    // After an error, `run_` has taken part of a turn that is not recorded.
-    const auto is_waiting = run_ ? run_->waits_to_compensate() : !is_over && now.was_waiting;
-    // A cancellation from before a pause or the upgrade may have no timer yet.
-    const auto has_timer = now.was_waiting && state_.paused().empty()
-                           && (state_.is_cancelling() || state_.stage() != WorkflowTurn::RUNNING);
-    if (is_waiting != has_timer)
-      timers.push_back({abandon_timer, is_waiting ? head.time_ms + *delay_ms : 0});
+    const auto is_needed = delay_ms && run_->can_abandon();
+    if (is_needed != std::exchange(now.has_cancel_timer, is_needed))
+      now.out.timers.push_back({cancel_timer, is_needed ? head.time_ms + *delay_ms : 0});
   }
 
   /// `problem` pauses the workflow. `input` has not been taken because of it.

@@ -29,7 +29,10 @@ void apply_event(WorkflowState& state, WorkflowEvent event) {
     state.mutable_journal()->Swap(event.mutable_rewind()->mutable_journal());
     state.clear_failure();
     state.clear_failure_code();
+    state.clear_ended_ms();
   }
+  if (event.ended_ms() != 0)
+    state.set_ended_ms(event.ended_ms());
   if (!event.failure().empty())
     state.set_failure(event.failure());
   if (event.failure_code() != OK)
@@ -42,6 +45,7 @@ void apply_event(WorkflowState& state, WorkflowEvent event) {
     return;
   state.set_stage(event.turn().stage());
   state.set_is_cancelling(event.is_cancelling());
+  state.set_has_cancel_timer(event.has_cancel_timer());
   state.set_open_calls(event.turn().open_calls());
   if (has_ended(state.stage()) || state.stage() == WorkflowTurn::RESTARTED)
     state.mutable_journal()->DeleteSubrange(0, state.journal_size());

@@ -11,7 +11,7 @@
 namespace touchline::actors {
 
 /// Adds the caller to the event of a start, if it is a workflow.
-void note_parent(const header& head, WorkflowEvent& start);
+void note_parent(const workflow_definition& definition, const header& head, WorkflowEvent& start);
 
 bool is_child_of(const WorkflowState& state, const std::string& address);
 
@@ -23,8 +23,8 @@ tl::expected<WorkflowEvent, refusal> adopt(const WorkflowState& state, const hea
                                            const WorkflowAwait& message,
                                            std::vector<deferred_answer>& answers);
 
-/// Answers a parent that waits, if the workflow has ended after these events, and notes that in the
-/// last of them.
+/// Keeps the start's answer if a later run of the parent could need it. Answers a parent that
+/// waits, if the workflow has ended after these events. The last of them records both.
 void answer_parent(const workflow_definition& definition, const WorkflowState& state,
                    std::vector<WorkflowEvent>& events, std::vector<deferred_answer>& answers);
 

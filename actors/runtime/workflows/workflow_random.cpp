@@ -13,7 +13,8 @@ namespace touchline {
 /// Draws are counted from the last step, so that a new one changes no value after the next step.
 uint64_t actors::workflow_run::random_bits() {
   constexpr size_t hex_digits = 16;
-  const auto hash = hex_hash(fmt::format("{} {}\n{}", program_name(), address_, steps_), draws_++);
+  const auto hash = hex_hash(
+    fmt::format("{} {}\n{} {}", program_name(), address_, steps_before_restart_, steps_), draws_++);
   uint64_t bits = 0;
   std::from_chars(hash.data(), hash.data() + hex_digits, bits, hex_digits);
   return bits;

@@ -1,11 +1,15 @@
 #include "actors/runtime/workflows/workflow_rerun.hpp"
 
 #include "actors/runtime/workflows/workflow_events.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/payload.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
+#include <set>
 #include <span>
 #include <utility>
 
@@ -17,8 +21,39 @@ bool asks_to_cancel(const WorkflowInput& input) {
   return input.kind() == WorkflowInput::CANCEL || input.kind() == WorkflowInput::DEADLINE;
 }
 
-bool has_compensated(const WorkflowTurn& turn) {
-  return turn.stage() == WorkflowTurn::COMPENSATING && turn.steps_size() > 0;
+/// The names of the compensations that were called. Touchline 0.4 does not mark them.
+std::set<std::string> compensations_of(std::span<const WorkflowTurn> journal) {
+  std::set<std::string> names;
+  for (const auto& turn : journal)
+    for (const auto& step : turn.steps()) {
+      const auto* info = catalogue_data::find(step.message());
+      const auto is_last_call = turn.stage() == WorkflowTurn::COMPENSATING
+                                && &step == &*turn.steps().rbegin()
+                                && step.kind() == WorkflowStep::CALL;
+      if (step.is_compensation() || (is_last_call && step.message() != number_of<WorkflowAwait>))
+        names.insert(info ? info->name : std::to_string(step.message()));
+    }
+  return names;
+}
+
+/// An effect that has succeeded, or may have, keeps its key, so that the service does not act
+/// twice. A service may also remember a refusal, and does not know that a compensation has undone
+/// its work.
+void renew_keys(std::span<const WorkflowTurn> journal, bool has_compensated, WorkflowRun& run) {
+  std::map<uint32_t, uint32_t> renewed;
+  for (const auto& renewal : run.renewals())
+    renewed[renewal.step()] = renewal.run();
+  run.clear_renewals();
+  if (has_compensated)
+    return run.set_keys(run.number());
+  for (const auto& turn : journal)
+    if (const auto code = turn.input().outcome().code(); code != OK && code != DEADLINE_EXCEEDED)
+      renewed[turn.input().step()] = run.number();
+  for (const auto& [step, number] : renewed) {
+    auto& renewal = *run.add_renewals();
+    renewal.set_step(step);
+    renewal.set_run(number);
+  }
 }
 
 /// Whether an input from after the rerun's first step still counts.
@@ -63,7 +98,8 @@ rerun_plan plan_fresh_run(WorkflowInput start, uint32_t run) {
   rerun_plan plan;
   plan.rewind.set_run(run);
   plan.input = std::move(start);
-  plan.input.set_run(run);
+  plan.input.mutable_run()->set_number(run);
+  plan.input.mutable_run()->set_keys(run);
   return plan;
 }
 
@@ -73,14 +109,16 @@ tl::expected<rerun_plan, std::string> plan_rerun(const workflow_definition& defi
   std::vector<WorkflowTurn> journal{message.journal().begin(), message.journal().end()};
   if (journal.empty() || journal.front().input().kind() != WorkflowInput::START)
     return tl::unexpected<std::string>{"Its start is missing from its records."};
-  journal.front().mutable_input()->set_run(run);
+  const auto compensations = compensations_of(journal);
+  auto& keys = *journal.front().mutable_input()->mutable_run();
+  keys.set_number(run);
+  renew_keys(journal, !compensations.empty(), keys);
   auto steps = journal.front().input().step();
   if (message.step() != 0 && message.step() <= steps)
     return tl::unexpected{
       fmt::format("It restarted after step {0}. Choose a later step than {0}.", steps)};
   rerun_point from{with_start_of_child(journal, std::max(message.step(), steps + 1))};
-  from.refuses_compensations = from.first_step > steps + 1 && !message.despite_compensations()
-                               && std::ranges::any_of(journal, has_compensated);
+  const auto keeps_steps = from.first_step > steps + 1;
 
   rerun_plan plan;
   plan.rewind.set_run(run);
@@ -90,7 +128,7 @@ tl::expected<rerun_plan, std::string> plan_rerun(const workflow_definition& defi
     = [&] { return asks_to_cancel(turn->input()) && !plan.run->is_committed(); };
   const auto steps_after = [&] { return steps + static_cast<uint32_t>(turn->steps_size()); };
   for (; turn != journal.end() && turn->stage() == WorkflowTurn::RUNNING && !is_cancellation()
-         && steps_after() < from.first_step && from.first_step > journal.front().input().step() + 1;
+         && steps_after() < from.first_step && keeps_steps;
        steps = steps_after(), ++turn) {
     if (auto problem = plan.run->replay(*turn); !problem.empty())
       return tl::unexpected{problem + " Or choose an earlier step."};
@@ -109,6 +147,11 @@ tl::expected<rerun_plan, std::string> plan_rerun(const workflow_definition& defi
   if (from.first_step > steps + 1)
     return tl::unexpected{fmt::format("It did not reach step {}. Choose step {} or an earlier one.",
                                       message.step(), steps + 1)};
+  if (keeps_steps && !compensations.empty() && !message.despite_compensations())
+    return tl::unexpected{fmt::format(
+      "Its compensations ({}) may have undone the steps before step {}. Run it from its start, or "
+      "confirm that it should run despite its compensations.",
+      fmt::join(compensations, ", "), from.first_step)};
   for (const auto& later : std::ranges::subrange{std::next(turn), journal.end()}) {
     if (!is_kept(later.input(), from.first_step))
       continue;

@@ -171,14 +171,6 @@ void workflow_run::prepare_rerun(rerun_point from) {
   rerun_ = std::move(from);
 }
 
-void workflow_run::check_rerun_point() {
-  if (rerun_ && rerun_->refuses_compensations && !compensations_.empty() && error_.empty())
-    error_ = fmt::format(
-      "The compensation {} has undone what happened before step {}. Choose an earlier step, or "
-      "confirm that it should run despite its compensations.",
-      info_of_step(compensations_.back().message.number).name, rerun_->first_step);
-}
-
 void workflow_run::run_turn(const WorkflowInput& input) {
   const running_scope scope{*this};
   out_ = {};
@@ -186,8 +178,6 @@ void workflow_run::run_turn(const WorkflowInput& input) {
   try {
     accept(input);
     resume_coroutines();
-    if (keeps_earlier_step(steps_))
-      check_rerun_point();
     if (error_.empty())
       settle();
   } catch (...) {
@@ -207,7 +197,10 @@ void workflow_run::accept(const WorkflowInput& input) {
         throw std::logic_error{"The workflow was started by another type of message."};
       stage_ = WorkflowTurn::RUNNING;
       steps_ = steps_before_restart_ = input.step();
-      run_ = input.run();
+      run_ = input.run().number();
+      keys_run_ = input.run().keys();
+      for (const auto& renewal : input.run().renewals())
+        renewed_keys_[renewal.step()] = renewal.run();
       account_ = input.account();
       status_->ParseFromString(input.status().body());
       add_request(input);
@@ -236,9 +229,7 @@ void workflow_run::accept(const WorkflowInput& input) {
       refused_.clear();
       break;
     case WorkflowInput::ABANDON:
-      for (auto& [step, call] : calls_)
-        if (call.is_awaited && waits_to_compensate())
-          abandon(call);
+      abandon_calls();
       break;
     default:
       cancel(input);
@@ -304,8 +295,6 @@ void workflow_run::note_exception() {
 
 uint32_t workflow_run::add_step(WorkflowStep::Kind kind, uint32_t number,
                                 const google::protobuf::Message* body) {
-  if (rerun_ && steps_ + 1 == rerun_->first_step)
-    check_rerun_point();
   draws_ = 0;
   WorkflowStep step;
   step.set_kind(kind);
@@ -317,20 +306,29 @@ uint32_t workflow_run::add_step(WorkflowStep::Kind kind, uint32_t number,
   return ++steps_;
 }
 
-/// A call's idempotency key depends on the last part of its tag, so a rerun's calls get new ones.
+/// STEP[.RUN][/KEY]. An effect's idempotency key depends on the part after the slash, if there is
+/// one.
+std::string workflow_run::tag_of(uint32_t step, uint32_t first_step) const {
+  const auto key_step = first_step != 0 ? first_step : step;
+  if (run_ == 0)
+    return key_step == step ? std::to_string(step) : fmt::format("{}/{}", step, key_step);
+  const auto renewed = renewed_keys_.find(key_step);
+  const auto key_run = renewed != renewed_keys_.end() ? renewed->second : keys_run_;
+  return fmt::format("{}.{}/{}", step, run_, key_step)
+         + (key_run != 0 ? '.' + std::to_string(key_run) : "");
+}
+
 void workflow_run::make_call(planned_call planned) {
   auto& message = planned.message;
   const auto step = add_step(planned.result ? WorkflowStep::CALL : WorkflowStep::SEND,
                              message.number, message.body.get());
-  auto tag = std::to_string(step);
-  if (planned.first_step != 0)
-    tag += '/' + std::to_string(planned.first_step);
-  if (run_ != 0)
-    tag += '.' + std::to_string(run_);
+  auto& recorded = *out_.turn.mutable_steps()->rbegin();
+  recorded.set_is_compensation(planned.compensation != 0);
+  auto tag = tag_of(step, planned.first_step);
   const auto is_awaited
     = planned.result && (planned.child == 0 || !children_.at(planned.child).is_detached);
   awaited_calls_ += is_awaited ? 1U : 0U;
-  calls_.emplace(step, open_call{message.number, tag, std::move(planned.result),
+  calls_.emplace(step, open_call{message.number, recorded.to(), tag, std::move(planned.result),
                                  planned.compensation, planned.child, is_awaited});
   if (auto* undo = find_compensation(planned.compensation); undo && undo->first_step == 0)
     undo->first_step = step;
@@ -340,7 +338,7 @@ void workflow_run::make_call(planned_call planned) {
   if (!keeps_earlier_step(step))
     out_.messages.push_back(std::move(message));
   if (starts_child) {
-    children_.at(planned.child).address = out_.turn.steps().rbegin()->to();
+    children_.at(planned.child).address = recorded.to();
     await_child(planned.child);
   }
 }

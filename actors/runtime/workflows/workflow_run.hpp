@@ -32,8 +32,8 @@ refusal workflow_has_ended(const std::string& address);
 /// The refusal of a cancellation after `commit`.
 refusal too_late_to_cancel(const std::string& address);
 
-/// Whether a refusal is one of the two above, so that there is nothing left to undo.
-bool is_too_late(const refusal& why);
+/// The address in one of the two refusals above; empty for any other.
+std::string too_late_for(const refusal& why);
 
 /// Nothing if the workflow waits for its open calls for ever.
 std::optional<int64_t> cancel_timeout_ms(const workflow_definition& definition);
@@ -46,8 +46,6 @@ struct rerun_point {
   WorkflowTurn replaced = {};
   /// The earlier steps whose timers have fired.
   std::set<uint32_t> fired = {};
-  /// Whether it is an error if the earlier steps have added a compensation.
-  bool refuses_compensations = false;
 };
 
 class workflow_run final : public workflow_context {
@@ -75,10 +73,8 @@ public:
   bool is_committed() const noexcept { return is_committed_; }
   /// Whether a cancellation waits for open calls.
   bool is_cancelling() const noexcept { return cancellation_ && stage_ == WorkflowTurn::RUNNING; }
-  /// Whether a cancellation or a failure does.
-  bool waits_to_compensate() const noexcept {
-    return (cancellation_ || failure_) && awaited_calls_ > 0 && !has_wound_down_;
-  }
+  /// Whether a cancellation or a failure waits for a call that the `cancel_timeout` would abandon.
+  bool can_abandon() const;
   bool sleeps_irreversibly(uint32_t step) const {
     const auto at = timers_.find(step);
     return at != timers_.end() && at->second.is_irreversible;
@@ -130,6 +126,7 @@ private:
 
   struct open_call {
     uint32_t message = 0;
+    std::string to;
     std::string tag;
     step_result result;
     size_t compensation = 0;
@@ -137,6 +134,9 @@ private:
     /// Compensations wait for it.
     bool is_awaited = false;
     bool is_abandoned = false;
+
+    /// A compensation that runs early would only have to be called again.
+    bool can_be_abandoned() const { return is_awaited && !is_abandoned && compensation == 0; }
   };
 
   /// A child whose result has not arrived.
@@ -181,7 +181,7 @@ private:
   void update_timers();
 
   bool keeps_earlier_step(uint32_t step) const { return rerun_ && step < rerun_->first_step; }
-  void check_rerun_point();
+  std::string tag_of(uint32_t step, uint32_t first_step) const;
 
   void await_child(size_t number);
   void send_cancellation(const open_child& child);
@@ -190,6 +190,7 @@ private:
   bool cancel_children();
   void abandon_detached_children();
 
+  void abandon_calls();
   void settle();
   void answer_with_status(size_t request);
   void complete();
@@ -215,8 +216,10 @@ private:
   uint32_t revision_ = 0;
   int64_t now_ms_ = 0;
   std::string error_;
-  /// How often the workflow has been run again.
+  /// See WorkflowRun.
   uint32_t run_ = 0;
+  uint32_t keys_run_ = 0;
+  std::map<uint32_t, uint32_t> renewed_keys_;
   std::optional<rerun_point> rerun_;
 
   /// Steps are numbered through restarts.
@@ -244,7 +247,7 @@ private:
   std::optional<refusal> cancellation_;
   std::vector<planned_call> postponed_;
   std::vector<step_result> postponed_timers_;
-  /// The cancellation has reached a child, so it can no longer lapse.
+  /// The cancellation has reached a child or abandoned a call, so it can no longer lapse.
   bool is_cancellation_final_ = false;
   bool is_committed_ = false;
   bool is_cancelled_ = false;

@@ -96,6 +96,8 @@ struct workflow_definition {
   const google::protobuf::Message* status = nullptr;
   workflow_options options;
   std::function<started_workflow(workflow_context&, const std::string& start)> run;
+  /// Its calls also wait when the receiver's handler refuses them with OVERLOADED.
+  bool is_workflow_for = false;
 };
 
 /// Its `handles` are filled in when the application is installed.

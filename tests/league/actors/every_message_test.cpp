@@ -562,6 +562,7 @@ const std::set<std::string> tested_elsewhere{
   "entity.reply",
   "entity.cancel",
   "entity.resume",
+  "entity.rerun",
   "cluster.effects.retry",
   "cluster.effects.fail",
   "cluster.schedules.update",

@@ -80,7 +80,8 @@ BOOST_AUTO_TEST_CASE(every_command_has_its_flow_its_rights_and_its_route) {
     "feed.seek",         "feed.subscription",    "feed.subscriptions", "webhook.change",
     "webhook.claim",     "webhook.report",       "team.retire",        "entity.cancel",
     "entity.resume",     "hosting.get",          "mail.hold",          "mail.count",
-    "treasury.get",      "team.directory",       "club.directory",     "account.forgetmail"};
+    "treasury.get",      "team.directory",       "club.directory",     "account.forgetmail",
+    "entity.rerun"};
   // Who knows the secret may do it, or has none any more.
   const std::set<std::string> for_all{
     "account.activate",    "account.challenge", "account.losepassword",

@@ -50,8 +50,11 @@ const std::vector<std::string>& expected_row::of(size_t role) const {
   if (message == "pyramid.join" || message == "team.retire")
     return any;
   if (message == "feed.demand" || message == "webhook.paused" || message == "tenant.replaced"
-      || message == "entity.reply" || message == "cluster.effects.paused"
-      || message == "cluster.schedules.update" || message == "token.service.check")
+      || message == "entity.reply" || message == "entity.invite" || message == "entity.withdraw"
+      || message == "entity.await" || message == "entity.cancel-child"
+      || message == "entity.abandon" || message.starts_with("cluster.effects.rate.")
+      || message == "cluster.effects.paused" || message == "cluster.schedules.update"
+      || message == "token.service.check")
     return nobody;
   // The runtime's own messages are for operators only.
   if (message.starts_with("entity.") || message.starts_with("tenant.")
@@ -174,6 +177,12 @@ const std::vector<expected_row> table{
   {"entity.reply", {}},
   {"entity.cancel", {}},
   {"entity.resume", {}},
+  {"entity.rerun", {}},
+  {"entity.await", {}},
+  {"entity.cancel-child", {}},
+  {"entity.abandon", {}},
+  {"entity.invite", {}},
+  {"entity.withdraw", {}},
   {"mail.send", {}},
   {"deletion.run", {}},
   {"retention.run", {}},
@@ -211,6 +220,9 @@ const std::vector<expected_row> table{
   {"cluster.effects.retry", {}},
   {"cluster.effects.fail", {}},
   {"cluster.effects.paused", {}},
+  {"cluster.effects.rate.permits", {}},
+  {"cluster.effects.rate.claim", {}},
+  {"cluster.effects.rate.update", {}},
   {"cluster.schedules.list", {}},
   {"cluster.schedules.update", {}},
   {"token.service.create", {}},

@@ -51,7 +51,7 @@ BOOST_AUTO_TEST_CASE(only_what_proves_who_somebody_is_may_hold_secrets) {
   for (auto& message : catalogue_data::messages())
     if (may_hold_secrets(*message.descriptor))
       names.push_back(message.name);
-  // A reply and a schedule can contain any other message.
+  // A reply, a journal and a schedule can contain any other message.
   std::vector<std::string> expected{"account.activate",
                                     "account.setpassword",
                                     "token.issue",
@@ -61,6 +61,7 @@ BOOST_AUTO_TEST_CASE(only_what_proves_who_somebody_is_may_hold_secrets) {
                                     "cluster.schedules.update",
                                     "token.service.create",
                                     "token.service.check",
+                                    "entity.rerun",
                                     "account.addfactor",
                                     "account.removefactor",
                                     "account.confirm",
