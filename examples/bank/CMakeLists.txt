@@ -3,7 +3,7 @@ project(bank CXX)
 
 # Already there if this folder is part of a project that fetched Touchline.
 if(NOT TARGET Touchline::touchline)
-  find_package(Touchline 0.3 REQUIRED)
+  find_package(Touchline 0.4 REQUIRED)
 endif()
 
 touchline_catalogue(bank_messages bank.proto)

@@ -45,10 +45,8 @@ route_result payments_csv(const route_request&, query_context& query) {
 }
 
 route_result receipt(const route_request& request, query_context& query) {
-  GetTransfer get;
-  get.set_account(query.caller().account);
-  get.set_transfer(request.parameter("transfer"));
-  const auto found = query.ask(get);
+  const auto found = query.ask(make<GetTransfer>(
+    {.account = query.caller().account, .transfer = request.parameter("transfer")}));
   if (!found)
     return tl::unexpected{found.error()};
   if (found->stage() != COMPLETED)
@@ -61,12 +59,8 @@ route_result receipt(const route_request& request, query_context& query) {
 
 /// The date in its name makes each month's transfer a new one.
 StartTransfer monthly_rent() {
-  StartTransfer rent;
-  rent.set_account("branch");
-  rent.set_transfer("rent-{date}");
-  rent.set_to("landlord");
-  rent.set_cents(250'000);
-  return rent;
+  return make<StartTransfer>(
+    {.account = "branch", .transfer = "rent-{date}", .to = "landlord", .cents = 250'000});
 }
 
 } // namespace

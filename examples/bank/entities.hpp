@@ -3,44 +3,32 @@
 
 #include "bank_messages.hpp"
 
-#include <touchline/application.hpp>
-
 namespace bank {
 
-using touchline::decided;
-using touchline::header;
+using touchline::make;
+using touchline::refuse;
 
 /// The largest amount of one deposit or transfer.
 inline constexpr int64_t max_cents = 1'000'000'000;
 
 /// The balance of one customer. It never goes below zero.
-struct account {
-  static constexpr std::string_view kind = "account";
-  using state = Account;
-  using event = AccountEvent;
-  using messages = touchline::message_list<Open, Deposit, GetBalance, Book>;
-
-  static decided<event> decide(const state&, const Open&, const header&);
-  static decided<event> decide(const state&, const Deposit&, const header&);
-  static decided<event> decide(const state&, const GetBalance&, const header&);
-  static decided<event> decide(const state&, const Book&, const header&);
+struct account : touchline::entity_for<AccountService, Account, AccountEvent> {
+  static outcome<Open> decide(const state&, const Open&);
+  static outcome<Deposit> decide(const state&, const Deposit&);
+  static outcome<GetBalance> decide(const state&, const GetBalance&);
+  static outcome<Book> decide(const state&, const Book&);
   static void apply(state&, const event&);
 };
 
 /// A saga: debits one account, credits the other, and refunds the first if that fails.
-struct transfer {
-  static constexpr std::string_view kind = "transfer";
-  using state = Transfer;
-  using event = TransferEvent;
-  using messages
-    = touchline::message_list<StartTransfer, CancelTransfer, DeleteTransfer, GetTransfer, Booked>;
-
-  static decided<event> decide(const state&, const StartTransfer&, const header&);
-  static decided<event> decide(const state&, const CancelTransfer&, const header&);
-  static decided<event> decide(const state&, const DeleteTransfer&, const header&);
-  static decided<event> decide(const state&, const GetTransfer&, const header&);
-  static decided<event> decide(const state&, const Booked&, const header&);
-  static decided<event> decide(const state&, const touchline::timer_fired&, const header&);
+struct transfer : touchline::entity_for<TransferService, Transfer, TransferEvent> {
+  static outcome<StartTransfer> decide(const state&, const StartTransfer&,
+                                       const touchline::header&);
+  static outcome<CancelTransfer> decide(const state&, const CancelTransfer&);
+  static outcome<DeleteTransfer> decide(const state&, const DeleteTransfer&);
+  static outcome<GetTransfer> decide(const state&, const GetTransfer&);
+  static outcome<Booked> decide(const state&, const Booked&);
+  static outcome<> decide(const state&, const touchline::timer_fired&);
   static void apply(state&, const event&);
 };
 

@@ -4,25 +4,15 @@ namespace bank {
 
 namespace {
 
-using decision = touchline::decision<TransferEvent>;
-using touchline::refuse;
-
-constexpr const char* start_timer = "start";
+constexpr const char* delay_timer = "start";
 
 TransferEvent reached(Stage stage, const std::string& reason = {}) {
-  TransferEvent event;
-  event.set_stage(stage);
-  event.set_reason(reason);
-  return event;
+  return make<TransferEvent>({.stage = stage, .reason = reason});
 }
 
 Book booking(const StartTransfer& order, const std::string& account, int64_t cents) {
-  Book book;
-  book.set_account(account);
-  book.set_cents(cents);
-  book.set_payer(order.account());
-  book.set_transfer(order.transfer());
-  return book;
+  return make<Book>(
+    {.account = account, .cents = cents, .payer = order.account(), .transfer = order.transfer()});
 }
 
 Book debit(const StartTransfer& order) {
@@ -31,8 +21,8 @@ Book debit(const StartTransfer& order) {
 
 } // namespace
 
-decided<TransferEvent> transfer::decide(const state& current, const StartTransfer& order,
-                                        const header& head) {
+transfer::outcome<StartTransfer> transfer::decide(const state& current, const StartTransfer& order,
+                                                  const touchline::header& head) {
   if (current.stage() != UNKNOWN)
     return refuse(touchline::ALREADY_EXISTS,
                   "A transfer with this name already exists. Choose another name.");
@@ -40,56 +30,52 @@ decided<TransferEvent> transfer::decide(const state& current, const StartTransfe
     return refuse(touchline::INVALID_ARGUMENT, "Transfer 1 to 1,000,000,000 cents.");
   if (order.to().empty() || order.to() == order.account())
     return refuse(touchline::INVALID_ARGUMENT, "Name another account in the field `to`.");
-  auto started = reached(order.delay_seconds() > 0 ? WAITING : DEBITING);
-  *started.mutable_order() = order;
+  const auto started
+    = make<event>({.order = order, .stage = order.delay_seconds() > 0 ? WAITING : DEBITING});
   if (started.stage() == DEBITING)
-    return decision{}.record(started).send(debit(order));
+    return record(started).send(debit(order));
   const auto due_ms = head.time_ms + int64_t{1'000} * order.delay_seconds();
-  return decision{}.record(started).start_timer(start_timer, due_ms);
+  return record(started).start_timer(delay_timer, due_ms);
 }
 
-decided<TransferEvent> transfer::decide(const state& current, const touchline::timer_fired& timer,
-                                        const header&) {
+transfer::outcome<> transfer::decide(const state& current, const touchline::timer_fired& timer) {
   // After a rollback, a timer of a newer version could arrive here.
-  if (timer.name != start_timer)
+  if (timer.name != delay_timer)
     return refuse(touchline::UNSUPPORTED, "Unknown timer " + timer.name + '.');
-  return decision{}.record(reached(DEBITING)).send(debit(current.order()));
+  return record(reached(DEBITING)).send(debit(current.order()));
 }
 
-decided<TransferEvent> transfer::decide(const state& current, const CancelTransfer&,
-                                        const header&) {
+transfer::outcome<CancelTransfer> transfer::decide(const state& current, const CancelTransfer&) {
   if (current.stage() != WAITING)
     return refuse(touchline::CONFLICT, "Only a transfer that is still waiting can be cancelled.");
-  return decision{}.record(reached(CANCELLED)).cancel_timer(start_timer);
+  return record(reached(CANCELLED)).cancel_timer(delay_timer);
 }
 
 // A deleted entity drops its messages, so a transfer that waits for a booking must stay.
-decided<TransferEvent> transfer::decide(const state& current, const DeleteTransfer&,
-                                        const header&) {
+transfer::outcome<DeleteTransfer> transfer::decide(const state& current, const DeleteTransfer&) {
   if (current.stage() != COMPLETED && current.stage() != FAILED && current.stage() != CANCELLED)
     return refuse(touchline::CONFLICT, "Only a transfer that has ended can be deleted.");
-  return decision{}.delete_entity();
+  return delete_entity();
 }
 
-decided<TransferEvent> transfer::decide(const state& current, const GetTransfer&, const header&) {
+transfer::outcome<GetTransfer> transfer::decide(const state& current, const GetTransfer&) {
   if (current.stage() == UNKNOWN)
     return refuse(touchline::NOT_FOUND, "There is no such transfer.");
-  return decision{}.answer_with(current);
+  return current;
 }
 
 // Each message takes effect once, so no step needs to check for repetitions.
-decided<TransferEvent> transfer::decide(const state& current, const Booked& booked, const header&) {
+transfer::outcome<Booked> transfer::decide(const state& current, const Booked& booked) {
   const auto& order = current.order();
   if (current.stage() == REFUNDING)
-    return decision{}.record(reached(FAILED, current.reason()));
+    return record(reached(FAILED, current.reason()));
   if (current.stage() == DEBITING && booked.declined().empty())
-    return decision{}.record(reached(CREDITING)).send(booking(order, order.to(), order.cents()));
+    return record(reached(CREDITING)).send(booking(order, order.to(), order.cents()));
   if (current.stage() == DEBITING)
-    return decision{}.record(reached(FAILED, booked.declined()));
+    return record(reached(FAILED, booked.declined()));
   if (booked.declined().empty())
-    return decision{}.record(reached(COMPLETED));
-  return decision{}
-    .record(reached(REFUNDING, booked.declined()))
+    return record(reached(COMPLETED));
+  return record(reached(REFUNDING, booked.declined()))
     .send(booking(order, order.account(), order.cents()));
 }
 

@@ -3,7 +3,11 @@ set(own_messages messages/runtime/account_deletion.proto messages/runtime/accoun
 touchline_batch(hot messages/runtime/accounts messages/runtime/calls messages/runtime/record messages/runtime/workflows touchline/errors touchline/options)
 touchline_protos(runtime_protos touchline/errors.proto touchline/options.proto messages/runtime/query_options.proto messages/runtime/record.proto ${own_messages})
 
-add_executable(touchline_catalogue_generator generator/catalogue_generator.cpp catalogue_check.cpp)
+# Only the generator knows the options of services.
+touchline_run_protoc(service_options ${PROJECT_SOURCE_DIR} ${touchline_generated} touchline/service.proto)
+set_source_files_properties(${service_options} PROPERTIES COMPILE_OPTIONS -w)
+add_executable(touchline_catalogue_generator
+  generator/builders.cpp generator/catalogue_generator.cpp generator/services.cpp catalogue_check.cpp ${service_options})
 add_executable(Touchline::catalogue_generator ALIAS touchline_catalogue_generator)
 set_target_properties(touchline_catalogue_generator PROPERTIES OUTPUT_NAME touchline-catalogue EXPORT_NAME catalogue_generator)
 target_include_directories(touchline_catalogue_generator PRIVATE ${PROJECT_SOURCE_DIR})

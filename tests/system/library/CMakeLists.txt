@@ -1,5 +1,5 @@
 # Touchline as a library: used from other projects, as docs/developer/actors.md describes.
-foreach(suite bank booking extension_points faulty_handlers faulty_releases guide mistakes stored_application)
+foreach(suite bank booking compilers extension_points faulty_handlers faulty_releases guide mistakes services stored_application)
   touchline_node_test(library_${suite}_test ${suite}_test.mjs LABELS library)
 endforeach()
 

@@ -1,4 +1,4 @@
-// A mistake in an application gives one readable error: while it is built, or when it starts.
+// A mistake in an application of the long form gives one readable error: while it is built, or when it starts.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -63,7 +63,7 @@ describe('the counter, built against the installed package', { skip }, () => {
     installed = new Installed();
     useCompilerCache(installed.folder);
     useFastLinker();
-    counter = new Project('counter', path.join(installed.folder, 'my counter'));
+    counter = new Project(path.join(source, 'tests/data/long_form_counter'), path.join(installed.folder, 'my counter'));
     counter.configure('-GNinja', `-DCMAKE_PREFIX_PATH=${installed.prefix}`, `-DCMAKE_CXX_COMPILER=${cached('CMAKE_CXX_COMPILER')}`);
     counter.compile();
   });
