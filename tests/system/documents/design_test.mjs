@@ -26,7 +26,7 @@ test('the figures beside the targets are those of bench/README.md', () => {
 });
 
 test("the README's actor is that of the counter example", () => {
-  const [actor] = read('README.md').match(/^struct counter \{[^`]+/mu);
+  const [actor] = read('README.md').match(/^struct counter [^`]+/mu);
   assert.ok(read('examples/counter/main.cpp').includes(actor), actor);
 });
 

@@ -4,8 +4,9 @@ import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { cached } from '../../support/build_settings.mjs';
+import { blocksOf } from '../documents/pages.mjs';
 import { Installed } from '../packaging/installed.mjs';
-import { Project, skip, source, succeed, useCompilerCache, useFastLinker } from './project.mjs';
+import { Project, attempt, skip, source, succeed, useCompilerCache, useFastLinker } from './project.mjs';
 
 const getNumber = 'option (touchline.read) = 1001;';
 const withOption = option => `${getNumber} option ${option};`;
@@ -106,6 +107,20 @@ describe('a project with a service', { skip }, () => {
   test('`make` says what to do about a message of another file', () => {
     const text = failure('main.cpp', 'return record(add);', '(void)touchline::make<google::protobuf::Empty>({}); $&');
     assert.match(text.match(/\berror: .*/)[0], /only generated for files that import touchline\/service.proto/);
+  });
+
+  test("the reference's example holds a room, or passes on the wallet's refusal", () => {
+    const [schema, code] = blocksOf(readFileSync(path.join(source, 'docs/reference/services.md'), 'utf8'));
+    const hotel = create('counter', 'hotel');
+    hotel.write('hotel.proto', schema.content);
+    hotel.write('main.cpp', code.content);
+    hotel.edit('CMakeLists.txt', /counter/g, 'hotel');
+    hotel.compile();
+    const send = (...words) => attempt(path.join(hotel.build, 'hotel'), ['send', ...words, '--data-dir', 'data'], { cwd: hotel.folder });
+    assert.match(send('room.hold', 'room=12', 'guest=ann', '--id', 'a').text, /There are not enough credits/);
+    assert.equal(JSON.parse(send('wallet.change', 'wallet=ann', 'credits=3', '--id', 'b').out).credits, '3');
+    assert.equal(JSON.parse(send('room.hold', 'room=12', 'guest=ann', '--id', 'c').out).credits, '2');
+    assert.equal(JSON.parse(send('room.get', 'room=12').out).guest, 'ann');
   });
 
   describe('and one without', () => {
