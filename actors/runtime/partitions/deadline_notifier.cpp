@@ -10,6 +10,32 @@
 
 namespace touchline::actors {
 
+void deadline_notifier::set(const std::string& address, int64_t deadline_ms) {
+  note_change(address);
+  table_.set(address, deadline_ms);
+}
+
+void deadline_notifier::hold(const std::string& address, int64_t plausible_ms,
+                             int64_t earliest_ms) {
+  note_change(address);
+  table_.hold(address, plausible_ms, earliest_ms);
+}
+
+void deadline_notifier::note_change(const std::string& address) {
+  if (unread_after_ && address > *unread_after_)
+    changed_.insert(address);
+}
+
+void deadline_notifier::restore(const std::string& address, int64_t deadline_ms) {
+  if (!changed_.contains(address))
+    table_.set(address, deadline_ms);
+}
+
+void deadline_notifier::note_read(std::optional<std::string> last) {
+  changed_.erase(changed_.begin(), last ? changed_.upper_bound(*last) : changed_.end());
+  unread_after_ = std::move(last);
+}
+
 void deadline_notifier::note_opened() {
   opened_steady_ms_ = scope_.time.steady_ms();
   // A clock that is behind may yet be set to the end of an outage.

@@ -21,26 +21,30 @@ void effect_reports::note_committed(const std::string& address, const effect_cha
 
 void effect_reports::refresh(const std::string& address) {
   const auto* kind = scope_.kinds.find(kind_of(address));
-  if (kind && (callers_.contains(address) || (kind->has_standing_effect && has_found_standing_)))
+  if (kind && (callers_.contains(address) || (kind->has_standing_effect && has_begun_search_)))
     unreported_.set(address, INT64_MIN);
 }
 
-void effect_reports::find_standing_effects() {
-  constexpr size_t page_size = 1'000;
-  if (has_found_standing_)
-    return;
-  has_found_standing_ = true;
-  for (const auto& kind : scope_.kinds.all())
-    for (std::string after; kind.has_standing_effect;) {
-      const auto page = scope_.store.addresses(kind.name + '/', after, page_size);
-      has_found_standing_ = has_found_standing_ && page;
-      if (!page || page->empty())
-        break;
-      for (const auto& address : *page)
-        if (scope_.owns(address))
-          refresh(address);
-      after = page->back();
+bool effect_reports::find_standing_effects() {
+  if (!std::exchange(has_begun_search_, true))
+    for (const auto& kind : scope_.kinds.all())
+      if (kind.has_standing_effect)
+        unsearched_.push_back(kind.name);
+  for (auto rows = recovery_page_rows; !unsearched_.empty(); unsearched_.pop_back()) {
+    const auto page = scope_.store.addresses(unsearched_.back() + '/', searched_to_, rows);
+    if (!page)
+      return false;
+    for (const auto& address : *page)
+      if (scope_.owns(address))
+        refresh(address);
+    rows -= page->size();
+    if (rows == 0) {
+      searched_to_ = page->back();
+      return true;
     }
+    searched_to_.clear();
+  }
+  return false;
 }
 
 std::optional<caf::message> effect_reports::take_request() {

@@ -9,7 +9,9 @@
 #include <caf/message.hpp>
 
 #include <optional>
-#include <unordered_set>
+#include <set>
+#include <string>
+#include <vector>
 
 namespace touchline::actors {
 
@@ -27,21 +29,27 @@ public:
   /// Has the entity report its effects again, if it can have any.
   void refresh(const std::string& address);
 
-  /// Searches the store once for entities with standing effects. After a storage error, the next
-  /// call searches again.
-  void find_standing_effects();
+  /// Searches the next page of the store for entities with standing effects. True if it should be
+  /// called again soon. After a storage error, the next call reads the same page again.
+  bool find_standing_effects();
 
   /// The next request for a report. It is repeated after a pause until the entity has reported.
   std::optional<caf::message> take_request();
 
-  /// Whether every entity has reported.
-  bool is_complete() const noexcept { return unreported_.empty(); }
+  /// Whether `take_request` would return one.
+  bool has_request() const { return unreported_.overdue_ms(scope_.time.steady_ms()).has_value(); }
+
+  /// Whether no search is under way, and every entity that was found has reported.
+  bool is_complete() const noexcept { return unreported_.empty() && unsearched_.empty(); }
 
 private:
   partition_scope scope_;
-  std::unordered_set<std::string> callers_;
+  std::set<std::string> callers_;
   deadline_table unreported_;
-  bool has_found_standing_ = false;
+  bool has_begun_search_ = false;
+  /// The kinds with standing effects that remain, and how far the last of them has been searched.
+  std::vector<std::string> unsearched_;
+  std::string searched_to_;
 };
 
 } // namespace touchline::actors

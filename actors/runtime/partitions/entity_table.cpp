@@ -61,6 +61,7 @@ entity_slot& entity_table::add(const std::string& address, const entity_kind& ki
 }
 
 void entity_table::remove(entity_slot& x) {
+  end_wake(x);
   by_address_.erase(x.address);
   ages_.erase(x.age);
   metrics_.active_entities->dec();
@@ -72,7 +73,7 @@ void entity_table::clear() {
   slots_.clear();
   by_address_.clear();
   ages_.clear();
-  waiting_ = 0;
+  waiting_ = woken_ = 0;
 }
 
 void entity_table::begin_incarnation(entity_slot& x) {
@@ -105,7 +106,19 @@ waiting_message entity_table::finish_message(entity_slot& x, const entity_outcom
   touch(x);
   if (outcome.is_deleted)
     expire(x);
+  if (outcome.kind != outcome_kind::recorded && x.unapplied == 0)
+    end_wake(x);
   return message;
+}
+
+void entity_table::note_woken(entity_slot& x) {
+  if (!x.waiting.empty() && !std::exchange(x.is_woken, true))
+    ++woken_;
+}
+
+void entity_table::end_wake(entity_slot& x) {
+  if (std::exchange(x.is_woken, false))
+    --woken_;
 }
 
 std::deque<waiting_message> entity_table::take_messages(entity_slot& x) {
@@ -150,21 +163,6 @@ eviction_plan entity_table::plan_evictions() {
 }
 
 // -- failures -------------------------------------------------------------------------------------
-
-std::optional<entity_failed> entity_table::failure_of(const caf::actor_addr& actor,
-                                                      const caf::error& reason) const {
-  // An entity that leaves memory has said so itself. Searching for each would take quadratic time.
-  if (!reason)
-    return std::nullopt;
-  for (const auto& [id, x] : slots_)
-    if (x.actor && x.actor.address() == actor)
-      return entity_failed{id, x.incarnation, UNAVAILABLE,
-                           x.ended_by == forced_end::restart ? "restarted by an operator"
-                           : x.ended_by == forced_end::fault ? "a fault was injected"
-                                                             : to_string(reason),
-                           false};
-  return std::nullopt;
-}
 
 void entity_table::note_failure(entity_slot& x, const entity_failed& failure) {
   std::optional<log_context> flow;

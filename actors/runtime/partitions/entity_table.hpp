@@ -61,6 +61,8 @@ struct entity_slot {
   bool must_rebuild = false;
   /// Its present actor ignores the snapshot's state, and has not finished loading.
   bool is_rebuilding = false;
+  /// See `entity_table::note_woken`.
+  bool is_woken = false;
   uint64_t position = 0;
   std::list<uint64_t>::iterator age;
 
@@ -108,6 +110,12 @@ public:
   /// Removes the oldest waiting message, to which the outcome belongs.
   waiting_message finish_message(entity_slot& x, const entity_outcome& outcome);
 
+  /// The partition has given the entity a due timer or asked for its effects. It counts as woken
+  /// until it has handled a message and the store has the record, if there is one.
+  void note_woken(entity_slot& x);
+  void end_wake(entity_slot& x);
+  size_t woken() const noexcept { return woken_; }
+
   /// Removes all waiting messages.
   std::deque<waiting_message> take_messages(entity_slot& x);
 
@@ -120,10 +128,6 @@ public:
   /// Chooses the entities that have been idle for long, and the least recently used ones while
   /// there are too many.
   eviction_plan plan_evictions();
-
-  /// Describes the end of an actor that did not report a failure itself.
-  std::optional<entity_failed> failure_of(const caf::actor_addr& actor,
-                                          const caf::error& reason) const;
 
   /// Counts a failure. If a handler failed, its message has used one attempt.
   void note_failure(entity_slot& x, const entity_failed& failure);
@@ -155,6 +159,7 @@ private:
   uint64_t next_slot_ = 1;
   uint64_t next_incarnation_ = 1;
   size_t waiting_ = 0;
+  size_t woken_ = 0;
   uint64_t handled_ = 0;
   restart_tracker restarts_;
   int64_t started_ms_;

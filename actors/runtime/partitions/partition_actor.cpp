@@ -18,13 +18,22 @@ namespace touchline::actors {
 
 namespace {
 
-/// A million timers can be due after an outage. They may load this many more entities than clients
-/// may, so that clients cannot keep timers from firing.
-constexpr size_t extra_own_entities = 2'048;
-
 void pass_on(const caf::actor& to, caf::message content, caf::execution_unit* host) {
   caf::actor_cast<caf::abstract_actor*>(to)->enqueue(
     caf::make_mailbox_element(nullptr, caf::make_message_id(), {}, std::move(content)), host);
+}
+
+/// Reports an actor's failure with its slot. A monitor would name only the actor, and would also
+/// send a message for every entity that leaves memory.
+void report_failure_to(caf::actor_addr partition, const entity_slot& x) {
+  x.actor->attach_functor(
+    [partition = std::move(partition), slot = x.id,
+     incarnation = x.incarnation](const caf::error& reason, caf::execution_unit* host) {
+      if (const auto to = reason ? caf::actor_cast<caf::actor>(partition) : caf::actor{})
+        pass_on(to,
+                caf::make_message(entity_failed{slot, incarnation, UNAVAILABLE, to_string(reason)}),
+                host);
+    });
 }
 
 } // namespace
@@ -43,10 +52,6 @@ partition_actor::partition_actor(caf::actor_config& config, partition_environmen
     receive(content);
     return caf::delegated<caf::message>{};
   });
-  set_down_handler([this](const caf::down_msg& down) {
-    if (const auto failure = entities_.failure_of(down.source, down.reason))
-      entity_ended(*failure);
-  });
 }
 
 caf::behavior partition_actor::make_behavior() {
@@ -56,13 +61,17 @@ caf::behavior partition_actor::make_behavior() {
           [this](entity_outcome& x) { finish(x); },
           [this](const commit_notice& x) { committed(x); },
           [this](const acknowledgements& x) { take_acknowledgements(x); },
-          [this](const entity_failed& x) { entity_ended(x); },
+          [this](entity_failed& x) { entity_ended(std::move(x)); },
           [this](entity_passivated& x) { passivated(x); },
           [this](restart_entity due) {
             if (auto* x = entities_.find(due.slot); x && x->state == slot_state::backing_off)
               start(*x);
           },
           [this](partition_tick) { tick(); },
+          [this](caf::tick_atom) {
+            is_waking_ = false;
+            continue_waking();
+          },
           [this](const effect_finished& x) { deliver_own(x.command); },
           [this](side_answer& x) { take_side_answer(x); },
           [this](archiving_planned& x) { take_archive_step(x); },
@@ -101,6 +110,9 @@ void partition_actor::on_exit() {
   metrics_.commands_in_flight->dec(static_cast<int64_t>(commands_.size()));
   show_gauges({});
   entities_.clear();
+  // Freeing a million deadlines would hold up the election that has often caused this exit.
+  run_in_background([tables = std::make_shared<std::pair<deadline_notifier, effect_reports>>(
+                       std::move(deadlines_), std::move(effects_))]() mutable { tables.reset(); });
   environment_.entities->running->fetch_sub(1);
 }
 
@@ -108,8 +120,6 @@ void partition_actor::on_exit() {
 
 void partition_actor::open() {
   auto recovered = recover_outbox(scope_, outbox_);
-  if (recovered)
-    recovered = recover_deadlines(scope_, deadlines_, effects_);
   if (recovered)
     recovered = recover_letters(scope_, letters_);
   if (recovered)
@@ -157,14 +167,18 @@ void partition_actor::receive(caf::message content) {
     auto refused = check_command(scope_.kinds, head, number, *body_of_message(content));
     if (!refused)
       refused = check_suspension(scope_.routes, number);
-    if (!refused && (number == number_of<EffectsList> || number == number_of<EffectsRetry>)) {
-      from.promise.delegate(
-        environment_.effects,
-        effects_question{content, scope_.index, open_ && effects_.is_complete()});
+    if (
+      !refused
+      && (number
+            == number_of<
+              EffectsList> || number == number_of<EffectsRetry> || number == number_of<EffectPermitsRequest>)) {
+      const auto is_complete = open_ && !deadlines_.unread_after() && effects_.is_complete();
+      from.promise.delegate(environment_.effects,
+                            effects_question{content, scope_.index, is_complete});
       return;
     }
     if (!refused)
-      refused = commands_.check_room(number, entities_.size());
+      refused = commands_.check_room(number, entities_.size() - entities_.woken());
     if (refused) {
       if (refused->code == OVERLOADED) {
         metrics_.overloaded->inc();
@@ -270,7 +284,7 @@ void partition_actor::finish(entity_outcome& outcome) {
   send_acknowledgements(std::move(entries));
   // Its other timers may be overdue.
   if (outcome.hold && outcome.hold->plausible_ms != 0)
-    tell_deadlines();
+    continue_waking();
 }
 
 void partition_actor::commit_record(entity_slot& x, pending_outcome&& entry,
@@ -312,7 +326,7 @@ void partition_actor::committed(const commit_notice& notice) {
     outcomes_.confirm_waiting_reads();
   // Timers that are due together must not wait for a tick each.
   if (has_new_deadline)
-    tell_deadlines();
+    continue_waking();
   note_applied();
   finish_load();
   commits_.flush_backlog();
@@ -330,7 +344,10 @@ void partition_actor::note_applied() {
       return;
     archiving_.passes().note_record();
     auto* x = entities_.find(*slot);
-    if (!x || --x->unapplied > 0)
+    if (!x)
+      continue;
+    entities_.end_wake(*x);
+    if (--x->unapplied > 0)
       continue;
     if (x->state == slot_state::waiting_for_commits)
       restart_when_possible(*x);
@@ -493,22 +510,24 @@ void partition_actor::start(entity_slot& x) {
   entities_.begin_incarnation(x);
   x.actor = spawn<entity_actor>(environment_.entities, *x.kind, x.address, x.id, x.incarnation,
                                 caf::actor{this}, x.is_rebuilding);
-  monitor(x.actor);
+  report_failure_to(address(), x);
   if (x.is_restarting)
     send(x.actor, measure_request{});
   for (const auto& message : x.waiting)
     hand_over(x, message);
 }
 
-void partition_actor::entity_ended(const entity_failed& failure) {
+void partition_actor::entity_ended(entity_failed failure) {
   auto* x = entities_.find(failure.slot, failure.incarnation);
   if (!x || !x->actor || failed_)
     return;
-  demonitor(x->actor);
   x->actor = nullptr;
   // A handler that fails just before an operator's restart is still a failure.
   if (failure.code != UNAVAILABLE)
     x->ended_by = forced_end::none;
+  if (x->ended_by != forced_end::none)
+    failure.text
+      = x->ended_by == forced_end::restart ? "restarted by an operator" : "a fault was injected";
   environment_.failures->note({scope_.time.now_ms(), scope_.index, x->address, failure.text,
                                x->ended_by == forced_end::restart});
   if (failure.while_activating)
@@ -571,7 +590,6 @@ void partition_actor::passivated(entity_passivated& last) {
   auto* x = entities_.find(last.slot, last.incarnation);
   if (!x || !x->actor)
     return;
-  demonitor(x->actor);
   x->actor = nullptr;
   if (!last.batch.empty())
     commits_.submit(std::move(last.batch));
@@ -614,13 +632,13 @@ void partition_actor::tick() {
   commits_.flush_backlog();
   update_marks();
   send_again();
-  if (environment_.runs_effects->load())
-    effects_.find_standing_effects();
-  request_effects();
   if (!failed_)
     if (const auto update = schedules_.take_update())
       deliver_own(*update);
-  tell_deadlines();
+  // Timers slow down while their messages pile up, but a receiver that is stuck must not stop them.
+  if (is_outbox_crowded())
+    wake_entities();
+  continue_waking();
   entities_.tick();
   commands_.tick();
   report_overdue();
@@ -628,33 +646,10 @@ void partition_actor::tick() {
   sweeps_.tick();
   continue_sweeps(true);
   show_gauges({static_cast<int64_t>(entities_.waiting()), static_cast<int64_t>(outbox_.size()),
-               outbox_.oldest_wait_ms(now_ms()) / 1'000});
+               outbox_.oldest_wait_ms(now_ms()) / 1'000,
+               deadlines_.overdue_ms(deadlines_.begin_round()).value_or(0) / 1'000});
   if (!failed_)
     delayed_send(caf::actor{this}, std::chrono::milliseconds{options_.tick_ms}, partition_tick{});
-}
-
-bool partition_actor::has_room_for_own() const {
-  return entities_.size() < size_t{2} * options_.max_active_entities + extra_own_entities;
-}
-
-void partition_actor::tell_deadlines() {
-  const auto round = deadlines_.begin_round();
-  while (!failed_ && has_room_for_own()) {
-    const auto message = deadlines_.take_due(round);
-    if (!message)
-      return;
-    metrics_.deadlines->inc();
-    deliver_own(*message);
-  }
-}
-
-void partition_actor::request_effects() {
-  while (!failed_ && has_room_for_own()) {
-    const auto request = effects_.take_request();
-    if (!request)
-      return;
-    deliver_own(*request);
-  }
 }
 
 void partition_actor::report_overdue() {
@@ -667,9 +662,9 @@ void partition_actor::report_overdue() {
 }
 
 /// Gauges are the sums over all partitions: each adds what changed since it last did.
-void partition_actor::show_gauges(const std::array<int64_t, 3>& values) {
+void partition_actor::show_gauges(const std::array<int64_t, 4>& values) {
   const std::array gauges{metrics_.waiting_messages, metrics_.outbox_messages,
-                          metrics_.oldest_outbox_wait_seconds};
+                          metrics_.oldest_outbox_wait_seconds, metrics_.oldest_timer_wait_seconds};
   for (size_t i = 0; i < gauges.size(); ++i)
     gauges[i]->inc(values[i] - std::exchange(shown_[i], values[i]));
 }

@@ -100,7 +100,7 @@ private:
   entity_slot& activate(const std::string& address, const entity_kind& kind,
                         bool must_rebuild = false);
   void start(entity_slot& x);
-  void entity_ended(const entity_failed& failure);
+  void entity_ended(entity_failed failure);
   void fail_activation(entity_slot& x, const entity_failed& failure);
   void restart_when_possible(entity_slot& x);
   /// False when the entity is busy.
@@ -112,13 +112,20 @@ private:
 
   // Regular work.
   void tick();
-  /// Whether timers and requests for effects may load more entities now.
-  bool has_room_for_own() const;
-  void tell_deadlines();
-  void request_effects();
   void report_overdue();
-  void show_gauges(const std::array<int64_t, 3>& values);
+  void show_gauges(const std::array<int64_t, 4>& values);
   int64_t now_ms() const { return scope_.time.steady_ms(); }
+
+  // Due timers and the recovery of timers and effects: partition_waking.cpp.
+  /// Does one round of this work, unless a round is scheduled. Schedules another if any remains.
+  void continue_waking();
+  /// False if nothing remains to be read.
+  bool recover_page();
+  /// False if nothing remains that is due.
+  bool wake_entities();
+  void wake(const caf::message& content);
+  bool has_room_to_wake() const;
+  bool is_outbox_crowded() const;
 
   // Archiving, erasure, loading and rebuilding: partition_maintenance.cpp.
   void run_in_background(std::function<void()> job) const;
@@ -151,6 +158,8 @@ private:
   uint64_t incarnation_;
   bool open_ = false;
   bool failed_ = false;
+  /// The next round of `continue_waking` is scheduled.
+  bool is_waking_ = false;
 
   commit_queue commits_;
   entity_table entities_{options_, scope_.time, metrics_};
@@ -172,7 +181,7 @@ private:
   /// The version of the routes at the last tick.
   uint64_t routes_version_ = 0;
   /// What the gauges show of this partition.
-  std::array<int64_t, 3> shown_{};
+  std::array<int64_t, 4> shown_{};
   /// Messages that arrived before the partition was open.
   std::deque<waiting_message> early_;
 };

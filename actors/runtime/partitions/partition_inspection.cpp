@@ -110,7 +110,7 @@ caf::response_promise partition_actor::drop_dead_letter(const std::string& id) {
 activity partition_actor::current_activity(activity_query query) {
   awaited_flows::progress last{entities_.handled(), commits_.last()};
   auto quiet = open_ && entities_.waiting() == 0 && outcomes_.empty() && !commits_.has_backlog()
-               && outbox_.size() == 0;
+               && outbox_.size() == 0 && !is_waking_;
   if (query.begun_until_ms != 0) {
     last = awaited_.last_of(query.begun_until_ms, last);
     // A message that waits here for its entity is still in the outbox of its sender.

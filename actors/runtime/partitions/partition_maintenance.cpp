@@ -73,7 +73,7 @@ void partition_actor::end_redaction(const refusal& outcome) {
   archiving_.passes().note_record();
   // The dispatcher's copies of its pending effects still name the person.
   effects_.refresh(ended.rewrite.address);
-  request_effects();
+  continue_waking();
   auto reply = plain_answer(ended.id, outcome);
   commands_.count(number_of<EntityRedact>, reply);
   commands_.answer_now(ended.from, std::move(reply));

@@ -76,18 +76,24 @@ storage::result<void> recover_messages_of(const partition_scope& scope,
 
 storage::result<void> recover_deadlines(const partition_scope& scope, deadline_notifier& deadlines,
                                         effect_reports& effects) {
-  std::string after;
-  for (;;) {
-    const auto page = scope.store.deadlines(after, outbox_page);
-    if (!page)
-      return tl::unexpected{page.error()};
-    for (const auto& x : *page)
-      if (scope.owns(x.address))
-        recover_deadline(x, deadlines, effects);
-    if (page->size() < outbox_page)
-      return {};
-    after = page->back().address;
+  const auto& after = deadlines.unread_after();
+  if (!after)
+    return {};
+  const auto page = scope.store.deadlines(*after, recovery_page_rows);
+  if (!page)
+    return tl::unexpected{page.error()};
+  for (const auto& row : *page) {
+    if (!scope.owns(row.address))
+      continue;
+    const auto stored = stored_deadline::decode(row.deadline_ms);
+    deadlines.restore(row.address, stored.deadline_ms);
+    // An outdated row only causes a report that was not needed.
+    if (stored.has_effects)
+      effects.note_stored(row.address);
   }
+  deadlines.note_read(page->size() < recovery_page_rows ? std::nullopt
+                                                        : std::optional{page->back().address});
+  return {};
 }
 
 void recover_deadline(const storage::entity_deadline& row, deadline_notifier& deadlines,

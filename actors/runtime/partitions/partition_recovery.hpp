@@ -15,11 +15,12 @@ storage::result<void> recover_outbox(const partition_scope& scope, outbox& messa
 storage::result<void> recover_messages_of(const partition_scope& scope,
                                           const storage::outbox_mark& mark, outbox& messages);
 
-/// Adds the deadlines of all the partition's entities, and notes which have pending effects.
+/// Reads the next `recovery_page_rows` stored deadlines, if any are unread. Adds those of the
+/// partition's entities, and notes which have pending effects.
 storage::result<void> recover_deadlines(const partition_scope& scope, deadline_notifier& deadlines,
                                         effect_reports& effects);
 
-/// The same for one entity.
+/// The same for an entity that has just been loaded with its tenant.
 void recover_deadline(const storage::entity_deadline& row, deadline_notifier& deadlines,
                       effect_reports& effects);
 

@@ -8,10 +8,15 @@
 #include "actors/runtime/time/clock.hpp"
 #include "storage/store.hpp"
 
+#include <cstddef>
 #include <cstdint>
 #include <string_view>
 
 namespace touchline::actors {
+
+/// Rows of the store that a new leader reads at a time to find its timers and effects. It handles
+/// commands between two pages.
+inline constexpr size_t recovery_page_rows = 4'096;
 
 /// One partition's read-only view of its node.
 struct partition_scope {

@@ -5,10 +5,11 @@
 #include "storage/write_batch.hpp"
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
-#include <unordered_map>
+#include <string_view>
 #include <utility>
 
 namespace touchline::actors {
@@ -40,6 +41,11 @@ struct entity_alarm {
 
 class deadline_table {
 public:
+  deadline_table() = default;
+  deadline_table(deadline_table&&) = default;
+  deadline_table& operator=(deadline_table&&) = default;
+  ~deadline_table() = default;
+
   /// The entity has this deadline, in place of any before; 0 for none any more.
   void set(const std::string& address, int64_t deadline_ms);
 
@@ -54,6 +60,9 @@ public:
   /// Makes the entities due that were held until `earliest_ms` or before.
   void release(int64_t earliest_ms);
 
+  /// For how long the next entity to be told has been due at `now_ms`. Nothing if none is due.
+  std::optional<int64_t> overdue_ms(int64_t now_ms) const;
+
   bool empty() const noexcept { return entries_.empty(); }
 
 private:
@@ -65,10 +74,11 @@ private:
     int64_t held_ms = 0;
   };
 
-  std::unordered_map<std::string, entry> entries_;
-  /// Entities by when they are told.
-  std::set<std::pair<int64_t, std::string>> due_;
-  std::set<std::pair<int64_t, std::string>> held_;
+  /// A hash table of this size would block the thread whenever it grows.
+  std::map<std::string, entry> entries_;
+  /// Entities by when they are told. The addresses are the keys of `entries_`.
+  std::set<std::pair<int64_t, std::string_view>> due_;
+  std::set<std::pair<int64_t, std::string_view>> held_;
 };
 
 } // namespace touchline::actors

@@ -49,6 +49,24 @@ BOOST_AUTO_TEST_CASE(an_earlier_actor_of_an_entity_is_not_recognised) {
   BOOST_TEST(!entities.find(ash));
 }
 
+BOOST_AUTO_TEST_CASE(an_entity_counts_as_woken_until_it_has_nothing_left_to_store) {
+  auto& x = add(ash);
+  const auto wake_and_finish = [&](outcome_kind kind) {
+    entities.enqueue(x, message_to(ash, TeamGet{}));
+    entities.note_woken(x);
+    entity_outcome outcome;
+    outcome.kind = kind;
+    entities.finish_message(x, outcome);
+    return entities.woken();
+  };
+  BOOST_TEST(wake_and_finish(outcome_kind::answered) == 0u);
+  BOOST_TEST(wake_and_finish(outcome_kind::recorded) == 1u);
+  x.unapplied = 1;
+  BOOST_TEST(wake_and_finish(outcome_kind::answered) == 1u);
+  entities.remove(x);
+  BOOST_TEST(entities.woken() == 0u);
+}
+
 BOOST_AUTO_TEST_CASE(the_least_recently_used_entity_leaves_unless_it_is_busy) {
   options.max_active_entities = 2;
   auto& first = add(ash);
@@ -150,6 +168,27 @@ BOOST_AUTO_TEST_CASE(entities_with_standing_effects_are_found_in_the_store) {
   BOOST_TEST(!effects.take_request());
 }
 
+BOOST_AUTO_TEST_CASE(the_search_for_standing_effects_reads_one_page_at_a_time) {
+  storage::write_batch batch;
+  for (size_t i = 0; i <= recovery_page_rows; ++i)
+    batch.append("mailer/" + std::to_string(i), 1, "record");
+  write(batch);
+  const auto report_all = [this] {
+    effect_changes report;
+    report.is_complete = true;
+    size_t count = 0;
+    for (; const auto request = effects.take_request(); ++count)
+      effects.note_committed(receiver_of(request), report);
+    return count;
+  };
+  BOOST_TEST(effects.find_standing_effects());
+  BOOST_TEST(report_all() == recovery_page_rows);
+  BOOST_TEST(!effects.is_complete());
+  BOOST_TEST(!effects.find_standing_effects());
+  BOOST_TEST(report_all() == 1u);
+  BOOST_TEST(effects.is_complete());
+}
+
 BOOST_AUTO_TEST_CASE(schedules_are_updated_every_hour_and_when_an_upgrade_begins) {
   storage::write_batch batch;
   batch.append(schedules_address, 1, "record");
@@ -185,6 +224,32 @@ BOOST_AUTO_TEST_CASE(messages_are_recovered_from_the_mark_on_and_only_by_their_o
     BOOST_TEST(!!recover_outbox({store, kinds, two, time, options, index}, messages));
     BOOST_TEST(messages.take_ready().size() == (two.index_of(ash) == index ? 2u : 0u));
   }
+}
+
+BOOST_AUTO_TEST_CASE(deadlines_are_read_in_pages_and_never_replace_newer_ones) {
+  storage::write_batch batch;
+  for (size_t i = 0; i < recovery_page_rows; ++i)
+    stored_deadline{time.at_ms + 1'000}.put("team/de/" + std::to_string(i), batch);
+  const std::string yew = "team/en/yew";
+  for (const auto& address : {ash, elm, oak, yew})
+    stored_deadline{time.at_ms}.put(address, batch);
+  write(batch);
+  const auto take = [this] { return receiver_of(deadlines.take_due(deadlines.begin_round())); };
+  deadlines.set(ash, 0);
+  BOOST_TEST(!!recover_deadlines(scope, deadlines, effects));
+  BOOST_TEST(deadlines.unread_after().has_value());
+  BOOST_TEST(take() == "");
+  // These changes are committed, but the store does not have them yet.
+  deadlines.set(elm, time.at_ms + 1);
+  deadlines.hold(yew, 0, time.at_ms + 2);
+  BOOST_TEST(!!recover_deadlines(scope, deadlines, effects));
+  BOOST_TEST(!deadlines.unread_after());
+  BOOST_TEST(take() == oak);
+  BOOST_TEST(take() == "");
+  time.at_ms += 2;
+  BOOST_TEST(take() == elm);
+  BOOST_TEST(take() == yew);
+  BOOST_TEST(take() == "");
 }
 
 BOOST_AUTO_TEST_CASE(a_stored_deadline_also_says_whether_effects_are_pending) {

@@ -13,6 +13,7 @@ touchline_test(broken_link_simulation_test SOURCES broken_link_simulation_test.c
 
 # The test kit, with an application of its own.
 touchline_test(kit_test SOURCES kit_test.cpp LINKS kit_messages touchline_testing)
+touchline_test(mass_wake_test SOURCES mass_wake_test.cpp LINKS kit_messages touchline_testing)
 touchline_test(kit_workflows_test SOURCES kit_workflows_test.cpp LINKS booking_application touchline_testing)
 touchline_catalogue(derived_work_messages derived_work.proto)
 touchline_test(derived_work_test SOURCES derived_work_test.cpp LINKS derived_work_messages Touchline::testing)
