@@ -1,6 +1,8 @@
 // Three nodes of the application in steps.cpp.
+import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
 import { promisify } from 'node:util';
 import { longTokenMs } from '../../tests/support/cluster/real_cluster.mjs';
 import { RestartableCluster } from '../../tests/support/cluster/restartable_cluster.mjs';
@@ -16,7 +18,11 @@ export class Touchline extends RestartableCluster {
     'Touchline, HTTP': closedLoop(
       async (key, value) => (await post(this.fronts[value % 3], `/v1/steps/${key}`, { value }, this.headers)).value
     ),
-    'Touchline, C++ client': (...how) => this.load('run-steps', ...how, 1e8)
+    'Touchline, C++ client': async (...how) => {
+      const figures = await this.load('run-steps', ...how, 1e8);
+      assert.equal(figures.timeouts, 0, 'A workflow timed out.');
+      return figures;
+    }
   };
 
   constructor() {
@@ -33,9 +39,19 @@ export class Touchline extends RestartableCluster {
     this.headers = { authorization: `Bearer ${token}` };
   }
 
+  /** Begins the load of steps.cpp. It has `started` once it has connected, and `stop` ends it early. */
+  beginLoad(command, ...words) {
+    const running = promisify(execFile)(this.program, [command, this.configuration, ...words.map(String)]);
+    return {
+      started: Promise.race([once(running.child.stdout, 'data'), running]),
+      figures: running.then(({ stdout }) => JSON.parse(stdout.trim().split('\n').at(-1))),
+      stop: () => running.child.kill('SIGTERM')
+    };
+  }
+
   /** Runs the load of steps.cpp, and returns its figures. */
-  async load(command, ...words) {
-    const { stdout } = await promisify(execFile)(this.program, [command, this.configuration, ...words.map(String)]);
-    return JSON.parse(stdout);
+  async load(...words) {
+    const { started, figures } = this.beginLoad(...words);
+    return (await Promise.all([started, figures]))[1];
   }
 }

@@ -14,8 +14,9 @@ test('workflows complete through both clients', () => {
   assert.match(table, /HTTP \| 4 \| [1-9].*C\+\+ client \| 4 \| [1-9]/su);
 });
 
-test('sleeping workflows are measured after a restart', () => {
-  assert.match(run('workflows/sleeping.mjs', '--count=20', '--idle=0'), /After a restart \| \d+, \d+, \d+ /u);
+test('sleeping workflows start, fail over and wake', () => {
+  const table = run('workflows/sleeping.mjs', '--count=20', '--down=1', '--wake-after=10');
+  assert.match(table, /Read every workflow \| [\d.]+ \| 20 \| 0 \|/u);
 });
 
 test('a season is the same in one process and on three nodes', () => {
