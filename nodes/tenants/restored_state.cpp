@@ -2,6 +2,8 @@
 
 #include "actors/runtime/effects/effect_control.hpp"
 #include "actors/runtime/effects/effect_executor.hpp"
+#include "actors/runtime/effects/rate_entity.hpp"
+#include "actors/runtime/effects/rate_limits.hpp"
 #include "actors/runtime/subscriptions/feed.hpp"
 #include "actors/runtime/subscriptions/replacements.hpp"
 #include "actors/runtime/subscriptions/subscription_list.hpp"
@@ -114,6 +116,24 @@ amendment_list amendments_of_effects(const storage::store& from) {
   return std::vector{restore_amendment{address, {pauses->SerializeAsString()}, std::move(note)}};
 }
 
+/// The old cluster may have used up each rate just before it stopped.
+amendment_list amendments_of_rates() {
+  std::vector<restore_amendment> out;
+  for (const auto& effect : actors::installed_effects()) {
+    if (effect.options.rate.attempts == 0)
+      continue;
+    EffectRateChange change;
+    change.set_pause_ms(actors::rate_takeover_ms(effect.options.rate.period.count()));
+    out.push_back(
+      {actors::rate_address(effect.number),
+       {change.SerializeAsString()},
+       fmt::format("Calls of {} wait for {} s after the start, because the old cluster "
+                   "may have used up its rate.",
+                   catalogue_data::find(effect.number)->name, change.pause_ms() / 1'000)});
+  }
+  return out;
+}
+
 tl::expected<entity_rebuild, std::string> replay_restored(const storage::store& from,
                                                           const std::string& address) {
   auto entity = entity_rebuild::begin(address);
@@ -216,10 +236,10 @@ tl::expected<std::string, std::string> hold_pending_calls(storage::store& in, in
 tl::expected<std::vector<std::string>, std::string> amend_restored_state(
   storage::store& restored, const restore_circumstances& how, const revocation_source& later) {
   std::vector<std::string> notes;
-  for (const auto& list :
-       {amendments_of_feeds(restored, how), amendments_of_subscriptions(restored),
-        amendments_of_effects(restored), amendments_of_tokens(restored, later),
-        extension<tenant_rules>().amendments(restored, how)}) {
+  for (const auto& list : {amendments_of_feeds(restored, how),
+                           amendments_of_subscriptions(restored), amendments_of_effects(restored),
+                           amendments_of_rates(), amendments_of_tokens(restored, later),
+                           extension<tenant_rules>().amendments(restored, how)}) {
     if (!list)
       return tl::unexpected{list.error()};
     for (const auto& change : *list) {

@@ -1,5 +1,6 @@
 #include "nodes/simulation/kit/planned_crashes.hpp"
 
+#include "actors/runtime/effects/rate_entity.hpp"
 #include "actors/runtime/local_messages.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/header.hpp"
@@ -22,6 +23,9 @@ void planned_crashes::set_plan(testing::crash_plan plan) {
 }
 
 bool planned_crashes::matches(crash_point point, const crash_step& step) const {
+  // Every new leader claims the rates, so each crash would cause another.
+  if (kind_of(step.address) == actors::rate_entity::kind && plan_.entity.empty())
+    return false;
   return count_ < plan_.times && (plan_.at == crash_point::any || plan_.at == point)
          && (plan_.message == 0 || plan_.message == step.message)
          && (plan_.entity.empty() || plan_.entity == step.address

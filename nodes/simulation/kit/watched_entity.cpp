@@ -26,7 +26,8 @@ public:
   decision_result decide(const header& head, uint32_t number,
                          const google::protobuf::Message& body) override {
     // Nodes send these all the time. They would fill the trace and use up the aimed crashes.
-    if ((number == number_of<PausedEffectsGet>) || (number == number_of<CronUpdate>)) {
+    if ((number == number_of<PausedEffectsGet>) || (number == number_of<CronUpdate>)
+        || (number == number_of<EffectRateClaim>) || (number == number_of<EffectRateUpdate>)) {
       events_.clear();
       return live_->decide(head, number, body);
     }
