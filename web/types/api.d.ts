@@ -362,9 +362,11 @@ declare namespace Api {
                 message: string;
                 to: string;
                 unanswered: boolean;
+                workflow: boolean;
             }[];
         }[];
         next: string | null;
+        warning: string;
     };
     type ClusterHistory = {
         first: number;
@@ -481,6 +483,7 @@ declare namespace Api {
         };
         steps: {
             began_ms: number;
+            compensation: boolean;
             ended_ms: number;
             error: string;
             kind: string;
@@ -489,10 +492,17 @@ declare namespace Api {
             state: string;
             to: string;
         }[];
+        steps_error: string;
         timers: {
             due_ms: number;
             name: string;
         }[];
+        workflow: {
+            parent: string;
+            problem: string;
+            reruns: number;
+            stage: string;
+        };
     };
     type ClusterSupervisors = {
         demo: {
@@ -573,12 +583,16 @@ declare namespace Api {
         workflows: {
             address: string;
             began_ms: number;
+            ended_ms: number;
+            parent: string;
             problem: string;
+            reruns: number;
             stage: string;
             steps: number;
             waiting: number;
             waits_for: {
                 began_ms: number;
+                compensation: boolean;
                 ended_ms: number;
                 error: string;
                 kind: string;
@@ -956,6 +970,7 @@ declare namespace Api {
         node: string;
         retry_in_ms: string | number;
         state: string;
+        waits_for_rate: boolean;
     };
     type EffectsReport_Summary = {
         effect: string;
@@ -965,6 +980,7 @@ declare namespace Api {
         paused_by_restore: boolean;
         pending: number;
         running: number;
+        waiting_for_rate: number;
     };
     type EntryApplication = {
         applicant: Applicant;
@@ -1200,6 +1216,7 @@ declare namespace Api {
             dead_letter: string;
             message: string;
             to: string;
+            workflow: boolean;
         }[];
     };
     type Forecast = {

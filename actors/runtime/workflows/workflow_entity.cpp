@@ -1,6 +1,6 @@
 #include "actors/runtime/workflows/workflow_entity.hpp"
 
-#include "actors/runtime/time/timer_table.hpp"
+#include "actors/runtime/workflows/decision_builder.hpp"
 #include "actors/runtime/workflows/workflow_events.hpp"
 #include "actors/runtime/workflows/workflow_parent.hpp"
 #include "actors/runtime/workflows/workflow_rerun.hpp"
@@ -14,28 +14,13 @@
 
 #include <algorithm>
 #include <charconv>
-#include <deque>
-#include <iterator>
 
 namespace touchline::actors {
 
 namespace {
 
-constexpr const char* deadline_timer = "deadline";
-constexpr const char* expiry_timer = "expiry";
-constexpr const char* cancel_timer = "cancel";
-
 /// Calls cannot be abandoned before `upgrade finish`, so their timer starts again for this long.
 constexpr int64_t upgrade_wait_ms = 60'000;
-
-/// A workflow that ends in its first turn is kept this long, so that its parent can ask for its
-/// result.
-constexpr int64_t shortest_child_expiry_ms = 60'000;
-
-/// Restarts in a row without a wait. More would never end.
-constexpr int max_immediate_restarts = 100;
-
-using workflow_decision = tl::expected<encoded_decision, refusal>;
 
 WorkflowInput input_of(WorkflowInput::Kind kind, const std::string& step = {}) {
   uint32_t number = 0;
@@ -76,10 +61,10 @@ public:
     begin_decision();
     const auto& info = *catalogue_data::find(number);
     const auto is_start = number == definition_->start;
-    if (
-      number
-        == number_of<
-          WorkflowAbandon> || (number == number_of<WorkflowCancelChild> && !is_child_of(state_, head.from)))
+    const auto is_from_parent = number == number_of<WorkflowCancelChild>;
+    const auto is_abandon = number == number_of<WorkflowAbandon>;
+    // The call to abandon has already ended, or the key belongs to somebody else's workflow.
+    if (is_abandon || (is_from_parent && !is_child_of(state_, head.from)))
       return {};
     if (is_start && state_.stage() != WorkflowTurn::NOT_STARTED && !is_childs_retry(state_, head))
       return refuse(ALREADY_EXISTS,
@@ -173,20 +158,6 @@ public:
   }
 
 private:
-  /// A decision in the making, with the state as its events leave it.
-  struct progress {
-    WorkflowTurn::Stage stage;
-    uint32_t open_calls;
-    std::string status;
-    /// Recorded inputs that go first.
-    std::deque<WorkflowInput> queue;
-    /// A run begins with this decision.
-    bool is_new = false;
-    bool has_cancel_timer = false;
-    int restarts = 0;
-    encoded_decision out = {};
-  };
-
   /// The execution is a cache. It is of no use after a decision that was not applied.
   void begin_decision() {
     events_.clear();
@@ -236,8 +207,8 @@ private:
   workflow_decision take_message(const header& head, const message_info& info,
                                  const google::protobuf::Message& body) {
     const auto has_caller = head.call != 0 || (head.from_outside() && head.dead_letter.empty());
-    // An entity's signal often crosses the workflow's timeout, which is no case for an operator.
     const auto is_start = info.number == definition_->start;
+    // An entity's signal often crosses the workflow's timeout, which is no case for an operator.
     if (!is_start && (has_ended(state_.stage()) || state_.stage() == WorkflowTurn::COMPENSATING))
       return has_caller ? tl::unexpected{workflow_has_ended(head.to)} : workflow_decision{};
     const auto is_operators = info.number == number_of<WorkflowCancel>;
@@ -302,176 +273,17 @@ private:
     return plan ? run_again(head, std::move(*plan), false) : cannot_rerun(head.to, plan.error());
   }
 
-  /// Nothing is stored unless the first turn can be taken.
   workflow_decision run_again(const header& head, rerun_plan plan, bool is_started_by_parent) {
-    progress now{WorkflowTurn::RUNNING, 0, state_.status().body(), {}, true};
-    run_ = plan.run ? std::move(plan.run) : std::make_unique<workflow_run>(*definition_, head.to);
     is_run_ahead_ = true;
-    now.out.timers.push_back({expiry_timer, 0});
-    if (const auto problem = run_turn(head, std::move(plan.input), false, now); !problem.empty())
-      return cannot_rerun(head.to, problem);
-    auto& first = events_.front();
-    *first.mutable_rewind() = std::move(plan.rewind);
-    if (is_started_by_parent)
-      note_parent(*definition_, head, first);
-    first.mutable_queued()->Add(plan.inputs.begin(), plan.inputs.end());
-    now.queue.append_range(plan.inputs);
-    const auto problem = run_queue(head, now);
-    return finish_decision(head, problem, std::nullopt, now);
+    return decision_builder{*definition_, state_, head, run_, events_}.run_again(
+      std::move(plan), is_started_by_parent);
   }
 
-  std::string run_queue(const header& head, progress& now) {
-    std::string problem;
-    while (problem.empty() && !now.queue.empty())
-      problem = run_turn(head, now.queue.front(), true, now);
-    return problem;
-  }
-
-  /// Runs a turn for each queued input and the new one, or queues them if the workflow is paused.
   workflow_decision advance(const header& head, std::optional<WorkflowInput> input) {
-    progress now{state_.stage(),
-                 state_.open_calls(),
-                 state_.status().body(),
-                 {state_.queue().begin(), state_.queue().end()},
-                 state_.stage() == WorkflowTurn::NOT_STARTED,
-                 state_.has_cancel_timer()};
     auto problem = restore_run(head.to);
     is_run_ahead_ = true;
-    if (problem.empty())
-      problem = run_queue(head, now);
-    if (problem.empty() && input) {
-      problem = run_turn(head, *input, false, now);
-      if (problem.empty())
-        input.reset();
-    }
-    // A restart has queued its start.
-    if (problem.empty())
-      problem = run_queue(head, now);
-    if (now.is_new) {
-      if (auto why = refusal_of_start(head, problem))
-        return tl::unexpected{std::move(*why)};
-      note_parent(*definition_, head, events_.front());
-    }
-    return finish_decision(head, problem, std::move(input), now);
-  }
-
-  std::optional<refusal> refusal_of_start(const header& head, const std::string& problem) const {
-    if (events_.empty())
-      return refusal{HANDLER_FAILED,
-                     storable_text("The workflow " + head.to + " cannot start. " + problem)};
-    const auto& first = events_.front().turn();
-    return first.stage() == WorkflowTurn::FAILED && first.steps().empty() ? run_->failure()
-                                                                          : std::nullopt;
-  }
-
-  /// Returns why the turn could not be taken; empty if its event has been added.
-  std::string run_turn(const header& head, WorkflowInput input, bool is_queued, progress& now) {
-    input.set_time_ms(head.time_ms);
-    now.restarts = input.kind() == WorkflowInput::START ? now.restarts + 1 : 0;
-    if (now.restarts > max_immediate_restarts)
-      return "It restarts again and again without waiting for anything.";
-    if (now.stage == WorkflowTurn::RESTARTED)
-      run_ = std::make_unique<workflow_run>(*definition_, head.to);
-    const auto is_over = has_ended(now.stage);
-    auto taken = is_over ? turn_after_end(head, input, now) : run_->take(input, head.revision);
-    if (!taken)
-      return std::move(taken.error());
-    auto& event = events_.emplace_back();
-    event.set_was_queued(is_queued);
-    if (is_queued)
-      now.queue.pop_front();
-    if (!is_over)
-      note_run(head, *taken, event, now);
-    now.stage = taken->turn.stage();
-    now.open_calls = taken->turn.open_calls();
-    *event.mutable_turn() = std::move(taken->turn);
-    std::ranges::move(taken->messages, std::back_inserter(now.out.messages));
-    std::ranges::move(taken->timers, std::back_inserter(now.out.timers));
-    std::ranges::move(taken->answers, std::back_inserter(now.out.late_answers));
-    return {};
-  }
-
-  static tl::expected<turn_output, std::string> turn_after_end(const header& head,
-                                                               const WorkflowInput& input,
-                                                               const progress& now) {
-    turn_output out;
-    *out.turn.mutable_input() = input;
-    out.turn.set_stage(now.stage);
-    const auto ends_call = input.kind() == WorkflowInput::RESULT && now.open_calls > 0;
-    out.turn.set_open_calls(now.open_calls - (ends_call ? 1 : 0));
-    if (!input.command().empty())
-      out.answers.push_back({input.command(), workflow_has_ended(head.to), {}});
-    return out;
-  }
-
-  void note_run(const header& head, turn_output& taken, WorkflowEvent& event, progress& now) const {
-    const auto status = [&] { return reply_payload(status_message_of(*definition_), now.status); };
-    if (auto bytes = stable_bytes(run_->status()); bytes != now.status) {
-      now.status = std::move(bytes);
-      *event.mutable_status() = status();
-    }
-    event.set_paused(storable_text(run_->refused_compensation()));
-    const auto is_current = allows_children_and_reruns(head);
-    event.set_is_cancelling(is_current && run_->is_cancelling());
-    set_cancel_timer(head, now);
-    event.set_has_cancel_timer(is_current && now.has_cancel_timer);
-    event.set_ended_ms(is_current && has_failed(taken.turn.stage()) ? head.time_ms : 0);
-    for (auto& step : *taken.turn.mutable_steps())
-      step.set_is_compensation(is_current && step.is_compensation());
-    if (const auto& failure = run_->failure(); failure && now.stage != WorkflowTurn::COMPENSATING) {
-      event.set_failure(failure->text.text());
-      event.set_failure_code(is_current ? static_cast<uint32_t>(failure->code) : 0);
-    }
-    if (taken.carried.empty())
-      return;
-    *taken.carried.front().mutable_status() = status();
-    event.set_is_queued_first(true);
-    event.mutable_queued()->Add(taken.carried.begin(), taken.carried.end());
-    now.queue.insert(now.queue.begin(), taken.carried.begin(), taken.carried.end());
-  }
-
-  void set_timers(const header& head, progress& now) const {
-    auto& timers = now.out.timers;
-    const auto is_over = has_ended(now.stage);
-    if (const auto delay_ms = finite_delay_ms(definition_->options.deadline);
-        delay_ms && now.is_new != is_over)
-      timers.push_back({deadline_timer, now.is_new ? head.time_ms + *delay_ms : 0});
-    if (const auto delay_ms = finite_delay_ms(definition_->options.expire_after);
-        delay_ms && is_over && now.open_calls == 0) {
-      const auto shortest_ms = events_.front().has_parent() ? shortest_child_expiry_ms : 0;
-      timers.push_back({expiry_timer, head.time_ms + std::max(*delay_ms, shortest_ms), true});
-    }
-  }
-
-  void set_cancel_timer(const header& head, progress& now) const {
-    const auto delay_ms = cancel_timeout_ms(*definition_);
-    const auto is_needed = delay_ms && run_->can_abandon();
-    if (is_needed != std::exchange(now.has_cancel_timer, is_needed))
-      now.out.timers.push_back({cancel_timer, is_needed ? head.time_ms + *delay_ms : 0});
-  }
-
-  /// `problem` pauses the workflow. `input` has not been taken because of it.
-  encoded_decision finish_decision(const header& head, const std::string& problem,
-                                   std::optional<WorkflowInput> input, progress& now) {
-    if (!problem.empty()) {
-      auto& event = events_.emplace_back();
-      event.set_paused(storable_text(problem));
-      if (input)
-        *event.add_queued() = std::move(*input);
-    }
-    if (!problem.empty() || has_ended(now.stage))
-      run_.reset();
-    auto& out = now.out;
-    set_timers(head, now);
-    answer_parent(*definition_, state_, events_, out.late_answers);
-    // Each new reason for a pause becomes one dead letter.
-    if (!events_.back().paused().empty()
-        && (state_.paused().empty() || events_.front().was_queued()))
-      out.messages.push_back({number_of<WorkflowResume>, std::make_shared<const WorkflowResume>(
-                                                           addressed_to<WorkflowResume>(head.to))});
-    for (const auto& event : events_)
-      out.events.push_back(event.SerializeAsString());
-    return std::move(out);
+    return decision_builder{*definition_, state_, head, run_, events_}.advance(std::move(problem),
+                                                                               std::move(input));
   }
 
   std::shared_ptr<const workflow_definition> definition_;

@@ -281,7 +281,7 @@ BOOST_AUTO_TEST_CASE(ids_differ_within_and_between_workflows_but_not_between_rep
   }
   BOOST_TEST(ids.size() == 8U);
   // Open workflows depend on the values, so no release may change them.
-  BOOST_TEST(*ids.begin() == "PINNED");
+  BOOST_TEST(*ids.begin() == "0e70b897-0248-46bf-bc2a-33ed4445f8a2");
 }
 
 } // namespace

@@ -285,8 +285,10 @@ std::string world::stage(const std::string& key) {
 
 std::string world::problems() {
   std::string all;
+  // `finish` repeats earlier decisions, so it takes a fix for a lack of determinism.
   for (const auto& problem : finish())
-    all += problem + '\n';
+    if (!is_fixed() || !problem.contains("is not deterministic"))
+      all += problem + '\n';
   return all;
 }
 
