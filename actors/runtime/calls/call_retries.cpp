@@ -23,6 +23,9 @@ constexpr milliseconds min_delay_per_call = std::chrono::seconds{2};
 constexpr milliseconds max_delay_per_call = std::chrono::minutes{1};
 constexpr int waited_per_delay = 100;
 
+/// A retry stores the request twice, so each such part of it counts as a further call.
+constexpr size_t request_bytes_per_call = 4'096;
+
 } // namespace
 
 bool has_call_waits(revision_pair in_use) {
@@ -41,7 +44,10 @@ milliseconds retry_delay(milliseconds waited, const CallOverload& overload, uint
   }
   const auto alone = std::clamp(2 * waited, 2 * min_retry_delay, max_lone_retry_delay);
   const auto each = std::clamp(waited / waited_per_delay, min_delay_per_call, max_delay_per_call);
-  return between(alone / 2, std::min(alone + overload.others() * each, max_call_retry_delay));
+  const auto calls
+    = overload.others()
+      + static_cast<int64_t>(overload.request().body().size() / request_bytes_per_call);
+  return between(alone / 2, std::min(alone + calls * each, max_call_retry_delay));
 }
 
 void start_call_timer(std::string name, milliseconds delay, const clock_reading& now,

@@ -44,7 +44,8 @@ std::string_view find_call_mistake(const entity_kind& kind, const outgoing_messa
   if (!message.call)
     return {};
   if (!kind.workflow && std::ranges::count(kind.calls, message.number) == 0)
-    return "Add the message to the entity type's `calls`, with a `decide` for its `replied`.";
+    return "Give the entity type a `decide` for `replied<Message>`. In the long form, also add "
+           "the message to its `calls`.";
   if (kind.workflow && !may_workflow_call(kind, message.number))
     return "Add the workflow's context to the read's `sender` options.";
   if (catalogue_data::find(message.number)->aside)

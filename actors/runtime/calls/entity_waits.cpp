@@ -3,6 +3,7 @@
 #include "actors/runtime/calls/call_retries.hpp"
 #include "actors/runtime/entities/entity_actor.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/codec.hpp"
 #include "messages/runtime/payload.hpp"
 #include "touchline/detail/workflow_context.hpp"
 
@@ -50,7 +51,9 @@ void entity_actor::update_own_waits(const header& head, const google::protobuf::
   const auto* ended = result_ && head.dead_letter.empty() ? calls_.find(result_->call()) : nullptr;
   if (const auto* reply = body_as<EntityReply>(record, body);
       reply && reply->has_overload() && !head.from_outside()) {
-    if (const auto* call = calls_.find(reply->call()); call && !ended && call->to() == head.from)
+    if (const auto* call = calls_.find(reply->call());
+        call && !ended && call->to() == head.from
+        && call->request().number() == reply->overload().request().number())
       begin_wait(head, *call, reply->overload(), record);
     else if (!reply->overload().is_unlisted())
       withdraw(head, head.from, reply->call(), record, out);
@@ -93,13 +96,14 @@ void entity_actor::begin_wait(const header& head, const OpenCall& call,
 void entity_actor::send_again(const header& head, uint64_t id, Record& record,
                               std::vector<delivery>& out) const {
   const auto* call = calls_.find(id);
-  if (!call || !timers_.contains(retry_timer(id)))
+  if (!call || !has_waited(*call) || !timers_.contains(retry_timer(id)))
     return;
   if (!fired_)
     record.add_timer()->set_name(retry_timer(id));
   if (call->is_loaded())
     return;
-  outgoing_message message{call->request().number(), parse_payload(call->request())};
+  const auto& request = call->request();
+  outgoing_message message{request.number(), parse_message(request.number(), request.body())};
   // This program no longer has the message, so the call ends by its timeout or by an operator.
   if (!message.body)
     return;

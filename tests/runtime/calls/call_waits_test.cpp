@@ -4,9 +4,9 @@
 
 #include "actors/runtime/calls/call_retries.hpp"
 #include "actors/runtime/client.hpp"
+#include "actors/runtime/entities/record_parts.hpp"
 #include "gate_messages.hpp"
 #include "messages/runtime/effects.hpp"
-#include "messages/runtime/payload.hpp"
 #include "messages/runtime/redact.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/application/installed_application.hpp"
@@ -347,7 +347,7 @@ BOOST_AUTO_TEST_CASE(an_entity_with_a_deadline_retries_its_call_and_gets_only_it
   x.crash({.at = testing::crash_point::after_commit,
            .entity = "clock",
            .message = actors::deadline_passed_number});
-  x.run_for(10min);
+  x.run_for(30min);
   BOOST_TEST(x.crashes() == 1U, "the call was not retried");
   BOOST_TEST(x.cancel("inbox/i").has_value());
   x.run_for(1h);
@@ -389,58 +389,125 @@ BOOST_AUTO_TEST_CASE(three_days_of_waiting_cost_few_retries_for_each_of_many_cal
   }
 }
 
-BOOST_AUTO_TEST_CASE(a_returned_request_does_not_show_its_secrets) {
-  BOOST_TEST_REQUIRE(!nodes::install(gates_application()));
-  EntityReply reply;
-  *reply.mutable_overload()->mutable_request() = message_payload(number_of<Enter>, entry_of("a"));
-  BOOST_TEST(!redacted(reply).message->SerializeAsString().contains(password));
+BOOST_AUTO_TEST_CASE(a_large_request_is_retried_less_often) {
+  const auto retries_of = [](size_t bytes) {
+    CallOverload overload;
+    overload.mutable_request()->mutable_body()->resize(bytes);
+    uint64_t retries = 0;
+    for (auto waited = 0ms; waited < 72h; ++retries)
+      waited += actors::retry_delay(waited, overload, retries * 0x9e37'79b9'7f4a'7c15U);
+    return retries;
+  };
+  BOOST_TEST(retries_of(100) > 800U);
+  BOOST_TEST(retries_of(1U << 20U) < 80U);
 }
 
-BOOST_AUTO_TEST_CASE(calls_wait_only_after_the_upgrade_and_are_counted) {
-  BOOST_TEST_REQUIRE(!nodes::install(gates_application()));
-  const testing::temporary_folder folder;
-  nodes::cluster_node_setup setup;
-  setup.config.data_directory = folder.path() / "data";
-  const auto node = nodes::cluster_node::start(setup).value();
-  auto& runtime = node->runtime();
-  actors::client client{node->system(), runtime.routes(), actors::system_clock(), {}};
-  const auto tell = [&](const std::string& id, const auto& message) {
-    BOOST_TEST_REQUIRE(client.ask(id, message).ok());
-    BOOST_TEST_REQUIRE(runtime.settle(120'000));
-  };
-  const auto records_of = [&](const std::string& address) {
-    std::vector<Record> all;
-    runtime.store().read_stream(address, 1, {.max_records = 10'000, .max_bytes = 1U << 30U},
-                                [&](uint64_t, std::string_view bytes) {
-                                  return all.emplace_back().ParseFromString(std::string{bytes});
-                                });
-    return all;
-  };
-  Dial dial;
-  dial.set_key("a");
-  dial.mutable_plan()->set_name("a");
+/// A real node, for its records and metrics.
+struct single_node {
+  single_node() {
+    BOOST_TEST_REQUIRE(!nodes::install(gates_application()));
+    nodes::cluster_node_setup setup;
+    setup.config.data_directory = folder.path() / "data";
+    node = nodes::cluster_node::start(setup).value();
+    client.emplace(node->system(), runtime().routes(), actors::system_clock(),
+                   actors::client_options{});
+  }
 
+  actors::runtime& runtime() const { return node->runtime(); }
+
+  template <class Message>
+  void tell(const Message& message) {
+    BOOST_TEST_REQUIRE(client->ask(std::to_string(++commands), message).ok());
+    BOOST_TEST_REQUIRE(runtime().settle(120'000));
+  }
+
+  void dial(const std::string& key, const std::string& name, int calls = 1) {
+    Dial message;
+    message.set_key(key);
+    message.mutable_plan()->set_name(name);
+    message.mutable_plan()->set_further_calls(calls - 1);
+    tell(message);
+  }
+
+  std::vector<Record> records_of(const std::string& address) const {
+    std::vector<Record> all;
+    runtime().store().read_stream(address, 1, {.max_records = 10'000, .max_bytes = 1U << 30U},
+                                  [&](uint64_t, std::string_view bytes) {
+                                    return all.emplace_back().ParseFromString(std::string{bytes});
+                                  });
+    return all;
+  }
+
+  testing::temporary_folder folder;
+  std::unique_ptr<nodes::cluster_node> node;
+  std::optional<actors::client> client;
+  int commands = 0;
+};
+
+EntityReply reply_in(const Record& record) {
+  EntityReply reply;
+  BOOST_TEST_REQUIRE(reply.ParseFromString(record.outgoing(0).body()));
+  return reply;
+}
+
+BOOST_FIXTURE_TEST_CASE(nothing_new_is_stored_before_the_upgrade_is_finished, single_node) {
   const revision_pair before{current_revision(), touchline_0_4};
-  runtime.routes().set_revisions(before);
-  tell("fill", filling_dial());
-  tell("before", dial);
+  runtime().routes().set_revisions(before);
+  tell(filling_dial());
+  dial("a", "early");
   const auto refused = records_of("caller/a");
   BOOST_TEST(!refused.at(0).calls().opened(0).has_flow());
   BOOST_TEST(refused.at(1).calls().ended().code() == OVERLOADED);
   const auto last = records_of("gate/g").back();
-  EntityReply reply;
-  BOOST_TEST_REQUIRE(reply.ParseFromString(last.outgoing(0).body()));
-  BOOST_TEST(unknown_at(before, reply) == "");
+  BOOST_TEST(!reply_in(last).has_overload());
   BOOST_TEST(!last.has_calls());
-  BOOST_TEST(runtime.metrics().call_waits->value() == 0);
+  BOOST_TEST(runtime().metrics().call_waits->value() == 0);
 
-  runtime.routes().set_revisions(current_revisions());
-  tell("after", dial);
-  BOOST_TEST(runtime.metrics().call_waits->value() == 1);
-  Control release;
-  release.set_release(1);
-  tell("release", release);
-  BOOST_TEST(runtime.metrics().call_retries->value() >= 1);
+  runtime().routes().set_revisions(current_revisions());
+  dial("a", "late");
+  BOOST_TEST(runtime().metrics().call_waits->value() == 1);
+}
+
+BOOST_FIXTURE_TEST_CASE(erasure_and_redaction_reach_a_waiting_request, single_node) {
+  tell(filling_dial());
+  dial("a", "Jane Doe");
+  const auto has_password = [](const auto& x) { return x.SerializeAsString().contains(password); };
+  const auto erase = [](const message_part& part) {
+    return part.edit([](const auto&, std::string& value) {
+      const auto is_password = value == password;
+      if (is_password)
+        value.clear();
+      return is_password;
+    });
+  };
+  auto waiting = records_of("caller/a").at(1);
+  auto returned = records_of("gate/g").at(max_open_calls);
+  BOOST_TEST(!has_password(*redacted(reply_in(returned)).message));
+  for (auto [address, record] : {std::pair{"caller/a", &waiting}, {"gate/g", &returned}}) {
+    BOOST_TEST(has_password(*record));
+    actors::record_parts parts{address, {erase, [](Personal, std::string&) { return false; }}};
+    parts.visit(*record);
+    BOOST_TEST(!has_password(*record));
+  }
+}
+
+BOOST_FIXTURE_TEST_CASE(calls_wait_beyond_a_full_list_and_a_deletion_invites_all_on_it,
+                        single_node) {
+  constexpr int calls_each = 128;
+  constexpr int callers = actors::max_listed_calls / calls_each + 1;
+  const auto& metrics = runtime().metrics();
+  tell(filling_dial());
+  for (int i = 0; i < callers; ++i)
+    dial(std::to_string(i), "", calls_each);
+  BOOST_TEST(metrics.call_waits->value() == callers * calls_each);
+  BOOST_TEST(metrics.call_list_overflows->value() >= calls_each);
+  Control ending;
+  ending.set_ends(true);
+  tell(ending);
+  BOOST_TEST(std::cmp_greater_equal(metrics.call_retries->value(), actors::max_listed_calls));
+  const auto has_ended = [](const Record& x) { return x.calls().ended().code() == NOT_FOUND; };
+  BOOST_TEST(std::ranges::count_if(records_of(fmt::format("caller/{}", callers - 2)), has_ended)
+             == calls_each);
 }
 
 } // namespace
