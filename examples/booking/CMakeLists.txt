@@ -3,7 +3,7 @@ project(booking CXX)
 
 # Already there if this folder is part of a project that fetched Touchline.
 if(NOT TARGET Touchline::touchline)
-  find_package(Touchline 0.4 REQUIRED)
+  find_package(Touchline 0.5 REQUIRED)
 endif()
 find_package(CURL REQUIRED)
 

@@ -7,8 +7,7 @@ touchline::application booking_application() {
   touchline::application app{"booking", booking_messages()};
   add_lists(app);
   return app.entity<show>()
-    .workflow<book>("booking",
-                    {.expire_after = 30 * 24h, .cancelled_by = touchline::number_of<Cancel>})
+    .workflow<book>(booking_options)
     .query<GetSpending>(add_up_spending)
     .effect<Charge>(charge_card, {.concurrency = 16, .timeout = 10s})
     .effect<Refund>(refund_payment, {.timeout = 10s})

@@ -9,30 +9,31 @@
 
 namespace booking {
 
-using touchline::decided;
 using touchline::effect_attempt;
-using touchline::header;
+using touchline::make;
 using touchline::result_of_call;
 using touchline::task;
-using touchline::workflow;
+using touchline::workflow_for;
 
 /// The seats of one performance. Each is available, held or sold.
-struct show {
-  static constexpr std::string_view kind = "show";
-  using state = Show;
-  using event = ShowEvent;
-  using messages = touchline::message_list<OpenShow, GetShow, Reserve, Release, Sell>;
-
-  static decided<event> decide(const state&, const OpenShow&, const header&);
-  static decided<event> decide(const state&, const GetShow&, const header&);
-  static decided<event> decide(const state&, const Reserve&, const header&);
-  static decided<event> decide(const state&, const Release&, const header&);
-  static decided<event> decide(const state&, const Sell&, const header&);
+struct show : touchline::entity_for<ShowService, Show, ShowEvent> {
+  static outcome<OpenShow> decide(const state&, const OpenShow&);
+  static outcome<GetShow> decide(const state&, const GetShow&);
+  static outcome<Reserve> decide(const state&, const Reserve&);
+  static outcome<Release> decide(const state&, const Release&);
+  static outcome<Sell> decide(const state&, const Sell&);
   static void apply(state&, const event&);
 };
 
 /// One booking, from the hold to the sale or release of its seats.
-task<> book(workflow<Booking>& w, Hold hold);
+task<> book(workflow_for<Hold>& w, Hold hold);
+
+/// A cancellation waits for an open charge however long it takes, because a refund needs its
+/// receipt.
+inline constexpr touchline::workflow_options booking_options{
+  .expire_after = std::chrono::days{30},
+  .cancelled_by = touchline::number_of<Cancel>,
+  .cancel_timeout = touchline::no_timeout};
 
 /// The effects, which call the payment service.
 result_of_call<Charge> charge_card(const Charge& charge, const effect_attempt& attempt);

@@ -9,9 +9,7 @@ constexpr touchline::view<Booking> by_customer{"bookings-by-customer"};
 
 void add_lists(touchline::application& app) {
   app.view(offers, "show", [](const std::string& key, const Show& seats) {
-    Offer offer;
-    offer.set_show(key);
-    offer.set_available(seats.available());
+    const auto offer = make<Offer>({.show = key, .available = seats.available()});
     return seats.available() > 0 ? rows<Offer>{{key, offer}} : rows<Offer>{};
   });
   app.view(by_customer, "booking", [](const std::string&, const Booking& status) {

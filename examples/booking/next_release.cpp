@@ -6,11 +6,9 @@ namespace {
 using namespace booking;
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives its caller's arguments
-task<> check_and_book(workflow<Booking>& w, Hold hold) {
+task<> check_and_book(workflow_for<Hold>& w, Hold hold) {
   if (w.since(2)) {
-    GetShow get;
-    get.set_show(hold.show());
-    const auto seats = co_await w.call(get, touchline::no_timeout);
+    const auto seats = co_await w.call(make<GetShow>({.show = hold.show()}), touchline::no_timeout);
     if (seats && seats->available() == 0)
       co_return w.fail(touchline::CONFLICT, "The show is sold out.");
   }
@@ -25,8 +23,7 @@ int main(int argc, char** argv) {
   add_lists(app);
   app.revision(2, "1.1.0")
     .entity<show>()
-    .workflow<check_and_book>(
-      "booking", {.expire_after = 30 * 24h, .cancelled_by = touchline::number_of<Cancel>})
+    .workflow<check_and_book>(booking_options)
     .query<GetSpending>(add_up_spending)
     .effect<Charge>(charge_card, {.concurrency = 16, .timeout = 10s})
     .effect<Refund>(refund_payment, {.timeout = 10s})

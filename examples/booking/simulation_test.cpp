@@ -24,9 +24,7 @@ public:
         if (charge.card() == "declined")
           return touchline::refuse(touchline::CONFLICT, "The card was declined.");
         payments_[charge.card()].insert(attempt.idempotency_key);
-        Receipt receipt;
-        receipt.set_payment(attempt.idempotency_key);
-        return receipt;
+        return make<Receipt>({.payment = attempt.idempotency_key});
       });
     cluster.fake<Refund>([this](const Refund& refund, const effect_attempt&) {
       refunds_.insert(refund.payment());

@@ -3,7 +3,6 @@
 #include <boost/test/unit_test.hpp>
 
 #include "examples/booking/application.hpp"
-#include "examples/booking/steps.hpp"
 #include "messages/runtime/effects.hpp"
 #include "touchline/testing.hpp"
 
@@ -27,13 +26,14 @@ int real_attempts = 0;
 int loop_steps = 0;
 
 /// The key chooses a bug.
-task<> flawed_book(workflow<Booking>& w, Hold hold) {
+task<> flawed_book(workflow_for<Hold>& w, Hold hold) {
+  const auto release = make<Release>({.show = hold.show(), .booking = hold.booking()});
   if (has_extra_step)
     co_await w.sleep(1s);
   if (w.key() == "clock-in-timeout")
-    co_await w.call(release(hold), 1h + std::chrono::seconds{std::abs(std::time(nullptr))});
+    co_await w.call(release, 1h + std::chrono::seconds{std::abs(std::time(nullptr))});
   for (int i = 0; w.key() == "long" && i < 600; ++i, ++loop_steps)
-    co_await w.call(release(hold));
+    co_await w.call(release);
   co_await book(w, std::move(hold));
   if (w.key() == "clock-after-reply")
     w.status().set_cents(std::time(nullptr));
@@ -50,7 +50,9 @@ touchline::application flawed_application() {
   add_lists(app);
   return app.entity<show>()
     .query<GetSpending>(add_up_spending)
-    .workflow<flawed_book>("booking", {.expire_after = 240h, .cancelled_by = number_of<Cancel>})
+    .workflow<flawed_book>({.expire_after = 240h,
+                            .cancelled_by = number_of<Cancel>,
+                            .cancel_timeout = touchline::no_timeout})
     .effect<Charge>(real_effect<Charge>, {.longest_delay = 6h})
     .effect<Refund>(real_effect<Refund>)
     .schedule("new-year", Refund{}, "0 0 1 1 *")

@@ -102,7 +102,7 @@ describe('the booking example', { skip }, () => {
       path.join(installed.folder, 'booking')
     );
     project.edit('workflow.cpp', 'namespace booking {', `$&${withoutLocals}`);
-    project.edit('workflow.cpp', 'w.call(sell(hold), no_timeout)', 'await_in_condition($&)');
+    project.edit('workflow.cpp', /make<Sell>.*no_timeout/u, 'await_in_condition(w.call($&))');
     // The system's compiler, which need not be the one that built the library.
     project.configure('-GNinja', `-DCMAKE_PREFIX_PATH=${installed.prefix}`);
     project.compile();
