@@ -103,6 +103,7 @@ if(TOUCHLINE_TESTS)
   enable_testing()
   add_subdirectory(examples/bank)
   add_subdirectory(examples/booking)
+  add_subdirectory(examples/parcels)
   # library_guide_test builds the counter. These targets give tools/check its compile command.
   touchline_catalogue(counter_messages examples/counter/counter.proto)
   add_library(counter_example OBJECT examples/counter/main.cpp)

@@ -6,7 +6,7 @@ set_target_properties(record_cost PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BI
 target_link_libraries(record_cost PRIVATE touchline_warnings)
 file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/test-costs)
 # The examples are also projects of their own, so they call add_test, which puts this property before the command.
-foreach(name bank_simulation_test booking_cluster_test booking_simulation_test)
+foreach(name bank_simulation_test booking_cluster_test booking_simulation_test parcels_cluster_test parcels_simulation_test)
   set_property(TARGET ${name} PROPERTY TEST_LAUNCHER ${CMAKE_BINARY_DIR}/tests/record_cost ${CMAKE_BINARY_DIR}/test-costs/${name})
 endforeach()
 
