@@ -139,9 +139,12 @@ BOOST_AUTO_TEST_CASE(timers_that_are_due_together_leave_room_for_commands_and_su
 BOOST_AUTO_TEST_CASE(a_new_leader_asks_for_pending_effects_a_few_entities_at_a_time) {
   alarm_cluster x{one_partition(1)};
   x.restart_with_rows(alarm_count, {0, true});
-  x.run_until([&x] { return x.metrics().activations->value() >= alarm_count; });
+  const auto loaded = [&x] { return x.metrics().activations->value(); };
+  const auto before = loaded();
+  x.run_until([&] { return loaded() > before; });
+  BOOST_TEST(loaded() < alarm_count / 2);
   x.settle();
-  BOOST_TEST(x.most_commands < max_commands / 2);
+  BOOST_TEST(loaded() == before + alarm_count);
 }
 
 BOOST_AUTO_TEST_CASE(timers_slow_down_but_go_on_while_their_messages_cannot_be_delivered) {
