@@ -21,7 +21,7 @@ function(touchline_catalogue name)
   endforeach()
   set(generated "${CMAKE_CURRENT_BINARY_DIR}/${name}.generated")
   touchline_run_generator(table ${name} "${CMAKE_CURRENT_SOURCE_DIR}" "${generated}" ${files})
-  touchline_run_expanded_protoc(classes ${name} "${CMAKE_CURRENT_SOURCE_DIR}" "${generated}" ${files})
+  touchline_run_expanded_protoc(classes ${name} "${generated}" ${files})
   add_library(${name} STATIC ${classes} ${table})
   target_include_directories(${name} SYSTEM PUBLIC "${generated}")
   target_link_libraries(${name} PUBLIC Touchline::touchline)
@@ -53,11 +53,10 @@ function(touchline_run_protoc out root generated)
   set(${out} ${sources} PARENT_SCOPE)
 endfunction()
 
-# touchline_run_expanded_protoc(OUT NAME ROOT GENERATED FILE...): the same for files that may have services, after
+# touchline_run_expanded_protoc(OUT NAME GENERATED FILE...): the same for files that may have services, after
 # touchline_run_generator(). protoc gets descriptors in which the services have become message options.
-function(touchline_run_expanded_protoc out name root generated)
-  touchline_protoc_command(protoc "${root}")
-  list(GET protoc 0 bare_protoc)
+function(touchline_run_expanded_protoc out name generated)
+  get_property(protoc GLOBAL PROPERTY TOUCHLINE_PROTOC)
   set(sources)
   foreach(file IN LISTS ARGN)
     string(REGEX REPLACE "\\.proto$" ".pb" relative "${file}")
@@ -65,22 +64,13 @@ function(touchline_run_expanded_protoc out name root generated)
     set(staged "${generated}/.staged/${relative}")
     cmake_path(GET stem PARENT_PATH folder)
     file(MAKE_DIRECTORY "${folder}" "${generated}/.staged")
-    # protoc lists the imports of only one file at a time.
-    add_custom_command(
-      OUTPUT "${stem}.descriptors"
-      COMMAND ${protoc} --include_imports --include_source_info "--descriptor_set_out=${stem}.descriptors" "--dependency_out=${stem}.d" ${file}
-      DEPENDS "${root}/${file}"
-      DEPFILE "${stem}.d"
-      WORKING_DIRECTORY "${root}"
-      COMMENT "Reading ${file}" VERBATIM)
-    add_custom_command(OUTPUT "${generated}/${name}.descriptors" APPEND DEPENDS "${stem}.descriptors")
     # It waits for the catalogue's check, whose errors have line numbers. Unchanged classes keep their timestamps.
     add_custom_command(
       OUTPUT "${stem}.cc" "${stem}.h"
-      COMMAND Touchline::catalogue_generator --expand "${stem}.descriptors" "${stem}.expanded"
-      COMMAND "${bare_protoc}" "--descriptor_set_in=${relative}.expanded" --cpp_out=.staged ${file}
+      COMMAND Touchline::catalogue_generator --expand ${name}.descriptors "${stem}.expanded"
+      COMMAND "${protoc}" "--descriptor_set_in=${relative}.expanded" --cpp_out=.staged ${file}
       COMMAND "${CMAKE_COMMAND}" -E copy_if_different "${staged}.cc" "${staged}.h" "${folder}"
-      DEPENDS "${stem}.descriptors" "${generated}/${name}.cpp" Touchline::catalogue_generator
+      DEPENDS "${generated}/${name}.descriptors" "${generated}/${name}.cpp" Touchline::catalogue_generator
       WORKING_DIRECTORY "${generated}"
       COMMENT "protoc ${file}" VERBATIM)
     list(APPEND sources "${stem}.cc")
@@ -93,11 +83,14 @@ function(touchline_run_generator out name root generated)
   touchline_protoc_command(protoc "${root}")
   list(TRANSFORM ARGN REPLACE "(.+)\\.proto$" "${generated}/\\1.hpp" OUTPUT_VARIABLE headers)
   list(TRANSFORM ARGN PREPEND "${root}/" OUTPUT_VARIABLE protos)
+  get_property(public GLOBAL PROPERTY TOUCHLINE_PROTO_FOLDER)
   set(stem "${generated}/${name}")
   add_custom_command(
     OUTPUT "${stem}.descriptors"
     COMMAND ${protoc} --include_imports --include_source_info "--descriptor_set_out=${stem}.descriptors" ${ARGN}
-    DEPENDS ${protos}
+    COMMAND Touchline::catalogue_generator --depfile "${stem}.descriptors" "${stem}.d" "${public}" "${root}"
+    DEPENDS ${protos} Touchline::catalogue_generator
+    DEPFILE "${stem}.d"
     WORKING_DIRECTORY "${root}"
     COMMENT "Reading the catalogue ${name}" VERBATIM)
   add_custom_command(

@@ -53,10 +53,9 @@ auto run_handler(const typename Entity::state& state, const Message& message, co
 template <class Result, class Event, class Reply>
 inline constexpr bool is_outcome = false;
 
-/// `outcome<>` cannot hold an answer, so it fits every message.
 template <class Event, class Given, class Reply>
-inline constexpr bool is_outcome<typed_decision<Event, Given>, Event, Reply> = std::disjunction_v<
-  std::is_same<Given, Reply>, std::is_void<Given>, std::is_same<Given, google::protobuf::Empty>>;
+inline constexpr bool is_outcome<typed_decision<Event, Given>, Event,
+                                 Reply> = std::is_same_v<Given, Reply> || is_without_answer<Given>;
 
 template <class Message, class List>
 inline constexpr bool is_listed = false;

@@ -11,6 +11,11 @@
 
 namespace touchline::detail {
 
+/// True of the start of a chain and of `outcome<>`, which therefore fit every message.
+template <class Reply>
+inline constexpr bool is_without_answer
+  = std::is_void_v<Reply> || std::is_same_v<Reply, google::protobuf::Empty>;
+
 /// A decision whose reply can only be a `Reply`, or a refusal. `Reply` is void in a chain of calls
 /// that has not come to `answer_with`. The methods are those of `decision` in touchline/entity.hpp.
 template <class Event, class Reply>
@@ -32,7 +37,7 @@ public:
   typed_decision(typed_decision<Event, Given> other)
     : decision_{std::move(other.decision_)},
       refused_{std::move(other.refused_)} {
-    if constexpr (!std::is_void_v<Given>)
+    if constexpr (!is_without_answer<Given>)
       check_reply<Given>();
   }
 

@@ -3,10 +3,12 @@
 //
 //   touchline-catalogue DESCRIPTORS FOLDER NAME FILE...
 //   touchline-catalogue --expand DESCRIPTORS OUTPUT
+//   touchline-catalogue --depfile DESCRIPTORS OUTPUT IMPORT_FOLDER...
 //
 // DESCRIPTORS is protoc's descriptor set of the FILEs, with imports and source info. It writes a
 // header for each FILE, and NAME.hpp and NAME.cpp with the function that returns the catalogue.
 // With --expand it writes the set with its services expanded, from which protoc makes the classes.
+// With --depfile it lists the files that the set was made from.
 #include "messages/runtime/accounts.pb.h"
 #include "messages/runtime/catalogue_check.hpp"
 #include "messages/runtime/generator/builders.hpp"
@@ -239,16 +241,39 @@ int write_descriptors(const std::filesystem::path& output,
   return write(output, descriptors.SerializeAsString()) ? 0 : 1;
 }
 
+/// protoc's own depfile takes only one input, and does not escape spaces.
+int write_depfile(const std::filesystem::path& output, const std::string& target,
+                  const google::protobuf::FileDescriptorSet& set,
+                  std::span<const std::string> folders) {
+  const auto escaped = [](const std::string& path) {
+    std::string result;
+    for (const char c : path)
+      result.append(c == ' ' || c == '#' ? "\\" : c == '$' ? "$" : "").push_back(c);
+    return result;
+  };
+  auto rule = escaped(target) + ':';
+  for (const auto& file : set.file())
+    for (const auto& folder : folders)
+      if (const auto path = folder + '/' + file.name(); std::filesystem::exists(path))
+        rule += ' ' + escaped(path);
+  return write(output, rule + '\n') ? 0 : 1;
+}
+
 int generate(const std::vector<std::string>& arguments) {
   constexpr size_t first_file = 3;
   const bool only_expands = arguments.size() == first_file && arguments[0] == "--expand";
+  const bool lists_imports = arguments.size() > first_file && arguments[0] == "--depfile";
   google::protobuf::FileDescriptorSet set;
-  std::ifstream in{arguments.empty() ? "" : arguments[only_expands ? 1 : 0], std::ios::binary};
+  std::ifstream in{arguments.empty() ? "" : arguments[only_expands || lists_imports ? 1 : 0],
+                   std::ios::binary};
   if ((arguments.size() <= first_file && !only_expands) || !in || !set.ParseFromIstream(&in)) {
     std::cerr << "usage: touchline-catalogue DESCRIPTORS FOLDER NAME FILE...\n"
-                 "       touchline-catalogue --expand DESCRIPTORS OUTPUT\n";
+                 "       touchline-catalogue --expand DESCRIPTORS OUTPUT\n"
+                 "       touchline-catalogue --depfile DESCRIPTORS OUTPUT IMPORT_FOLDER...\n";
     return 2;
   }
+  if (lists_imports)
+    return write_depfile(arguments[2], arguments[1], set, std::span{arguments}.subspan(first_file));
   const auto expanded = expand_services(set);
   if (!expanded) {
     std::cerr << expanded.error() << '\n';

@@ -20,7 +20,9 @@ struct ticket : entity_for<HelpTicketService, Ticket, Ticket> {
     return make<event>({.open = true, .notes = {text}});
   }
 
-  static outcome<Open> decide(const state&, const Open&) { return record(note("opened")); }
+  static outcome<> add_note(const std::string& text) { return record(note(text)); }
+
+  static outcome<Open> decide(const state&, const Open&) { return add_note("opened"); }
 
   static outcome<Close> decide(const state& before, const Close&) {
     return record({}).answer_with(before);
@@ -38,9 +40,7 @@ struct ticket : entity_for<HelpTicketService, Ticket, Ticket> {
     return start_timer("reminder", head.time_ms + hour_ms);
   }
 
-  static outcome<> decide(const state&, const timer_fired& timer) {
-    return record(note(timer.name));
-  }
+  static outcome<> decide(const state&, const timer_fired& timer) { return add_note(timer.name); }
 
   static outcome<Peek> decide(const state& current, const Peek&) {
     if (!current.open())

@@ -1,4 +1,4 @@
-// Services and `entity_for` in a project that uses the installed package: their errors, and what the build does with them.
+// Services, `entity_for` and `workflow_for` in a project that uses the installed package: their errors, and what the build does with them.
 import assert from 'node:assert/strict';
 import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
@@ -35,6 +35,10 @@ const inProto = [
 ];
 
 const member = declaration => ['static void apply', `${declaration}\n$&`];
+const workflowCode = code => ['int main', `#include <touchline/workflow.hpp>
+  using touchline::task;
+  using flow = touchline::workflow_for<demo::Add>;
+  ${code}\n$&`];
 
 /** Edits of main.cpp. */
 const inSource = [
@@ -52,7 +56,11 @@ const inSource = [
   ['a handler without the state', ...member('static outcome<demo::Get> decide(const demo::Get&);'), /The handler has the wrong form/],
   ['a deadline without a handler', ...member('static int64_t deadline_ms(const state&);'), /`deadline_ms` but no handler for it. Add: static outcome<>/],
   ['a missing apply', 'void apply', 'void add_to', /has no `apply`/],
-  ['a final entity', 'struct counter', '$& final', /cannot be `final`/]
+  ['a final entity', 'struct counter', '$& final', /cannot be `final`/],
+  ['a wrong answer of a workflow', ...workflowCode('task<> f(flow& w, demo::Add x) { w.answer(x); co_return; }'), /answers with another type/],
+  ["a coroutine's reference parameter", ...workflowCode('task<> f(flow&, const std::string&) { co_return; }'), /would dangle/],
+  ["a coroutine's string_view", ...workflowCode('task<> f(flow&, std::string_view) { co_return; }'), /would dangle/],
+  ["a coroutine's capture", ...workflowCode('auto f(int n) { return [n](flow&) -> task<int> { co_return n; }; }'), /would dangle/]
 ];
 
 /** The lines that are neither blank nor comments. */
@@ -103,6 +111,14 @@ describe('a project with a service', { skip }, () => {
         assert.equal(text.match(/\berror: /g)?.length, 1, text);
         for (const part of expected) assert.match(text, part);
       });
+
+  test('a coroutine may be a lambda without captures, or take a reference beside a `workflow` of the long form', () => {
+    const undo = counter.edit('main.cpp', ...workflowCode(`auto f() { return [](flow&, int n) -> task<int> { co_return n; }; }
+      task<> g(touchline::workflow<demo::Count>&, const std::string&) { co_return; }`));
+    const { status, text } = counter.tryToCompile();
+    undo();
+    assert.equal(status, 0, text);
+  });
 
   test('`make` says what to do about a message of another file', () => {
     const text = failure('main.cpp', 'return record(add);', '(void)touchline::make<google::protobuf::Empty>({}); $&');
