@@ -98,6 +98,8 @@ struct workflow_progress {
   std::string paused = {};
   /// Why it failed or was cancelled.
   std::string failure = {};
+  /// It has been cancelled, but is still `running` while it waits for open calls or children.
+  bool is_cancelling = false;
 };
 
 /// A message that could not be handled.
@@ -174,6 +176,7 @@ public:
 
   /// Repairs the current faults, and waits for all messages, due timers and due attempts of
   /// effects. It does not wait for a fake's `delay`, or for a retry that the fake has asked for.
+  /// Calls that wait for a rate get ten simulated seconds; use `run_for` for a longer queue.
   void settle();
 
   /// Lets simulated time pass: timers fire and faults happen. Idle time is skipped, so the cost
@@ -241,6 +244,12 @@ public:
 
   /// Cancels a workflow as an operator does.
   tl::expected<void, refusal> cancel(const std::string& address);
+
+  /// Runs a failed or cancelled workflow again as an operator does: from its start, or from a step,
+  /// counted from 1, keeping the results of earlier ones. If any compensation has run, a later step
+  /// is refused unless `despite_compensations` is set.
+  tl::expected<void, refusal> rerun(const std::string& address, uint32_t step = 0,
+                                    bool despite_compensations = false);
 
   /// Settles and removes all entities from memory, so that workflows are replayed when next used.
   void unload();

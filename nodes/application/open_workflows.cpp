@@ -2,6 +2,8 @@
 
 #include "messages/runtime/catalogue.hpp"
 
+#include <algorithm>
+#include <iterator>
 #include <map>
 
 namespace touchline::nodes {
@@ -31,6 +33,9 @@ public:
       latest_ = steps_.size();
     for (const auto& step : turn.steps())
       begin(step);
+    if (turn.stage() == WorkflowTurn::COMPENSATING && !turn.steps().empty()
+        && !steps_.back().is_compensation())
+      note_compensation();
   }
 
   /// The journal does not record that a sleep or a wait for a signal has been abandoned. One that
@@ -69,6 +74,12 @@ private:
     out.set_to(step.to());
     out.set_state("waiting");
     out.set_began_ms(now_ms_);
+    out.set_is_compensation(step.is_compensation());
+    if (step.message() == number_of<WorkflowAwait>) {
+      out.set_kind("child");
+      const auto follows_start = index > 0 && steps_[index - 1].to() == step.to();
+      out.set_message(follows_start ? steps_[index - 1].message() : "");
+    }
     if (step.kind() == WorkflowStep::SEND && !(info && info->is_effect))
       end(index, "done");
     if (step.kind() == WorkflowStep::SIGNAL) {
@@ -78,6 +89,32 @@ private:
       if (!is_open(index))
         latest_ = index;
     }
+  }
+
+  /// Release 0.4.0 does not mark compensations. Each is its turn's last step, and the only open
+  /// call.
+  void note_compensation() {
+    const auto is_open_call
+      = [](const StepProgress& x) { return x.kind() == "call" && x.state() == "waiting"; };
+    if (is_open_call(steps_.back()) && std::ranges::count_if(steps_, is_open_call) == 1)
+      steps_.back().set_is_compensation(true);
+  }
+
+  void end_call(size_t index, const WorkflowInput& result) {
+    const auto& outcome = result.outcome();
+    WorkflowResult child;
+    if (steps_[index].kind() == "child" && child.ParseFromString(outcome.reply().body())
+        && child.outcome().code() != OK) {
+      end(index, "failed");
+      steps_[index].set_error(child.outcome().text());
+      return;
+    }
+    const auto* failed = outcome.code() == DEADLINE_EXCEEDED ? "timed-out" : "refused";
+    // A compensation that finds its target finished counts as done.
+    const auto is_done
+      = outcome.code() == OK || (!result.too_late_for().empty() && steps_[index].is_compensation());
+    end(index, is_done ? "done" : failed);
+    steps_[index].set_error(outcome.text());
   }
 
   void take(const WorkflowInput& input) {
@@ -91,10 +128,7 @@ private:
     } else if (input.kind() == WorkflowInput::TIMER && is_open(index)) {
       end(index, steps_[index].kind() == "sleep" ? "done" : "timed-out");
     } else if (input.kind() == WorkflowInput::RESULT && is_open(index)) {
-      const auto code = input.outcome().code();
-      const auto* failed = code == DEADLINE_EXCEEDED ? "timed-out" : "refused";
-      end(index, code == OK ? "done" : failed);
-      steps_[index].set_error(input.outcome().text());
+      end_call(index, input);
     }
   }
 
@@ -125,33 +159,54 @@ const char* open_stage_name(const WorkflowState& state) {
   if (!state.paused().empty())
     return "paused";
   if (state.stage() == WorkflowTurn::RUNNING || state.stage() == WorkflowTurn::RESTARTED)
-    return "running";
+    return state.is_cancelling() ? "cancelling" : "running";
   if (state.stage() == WorkflowTurn::COMPENSATING)
     return "compensating";
   return state.open_calls() > 0 ? "finishing" : nullptr;
+}
+
+/// Null if the workflow has not ended.
+const char* final_stage_name(const WorkflowState& state) {
+  switch (state.stage()) {
+    case WorkflowTurn::COMPLETED:
+      return "completed";
+    case WorkflowTurn::FAILED:
+      return "failed";
+    case WorkflowTurn::CANCELLED:
+      return "cancelled";
+    default:
+      return nullptr;
+  }
 }
 
 rows<OpenWorkflow> open_workflow_rows(const std::string& address, const WorkflowState& state) {
   const auto* stage = open_stage_name(state);
   if (!stage)
     return {};
-  OpenWorkflow row;
-  row.set_address(address);
+  auto row = summary_of_workflow(address, state);
   row.set_stage(stage);
-  row.set_problem(state.paused().empty() ? state.failure() : state.paused());
   if (state.journal().empty())
     row.set_waiting(state.open_calls());
-  else
-    row.set_began_ms(state.journal(0).input().time_ms());
-  for (auto& step : steps_of_workflow(state)) {
-    row.set_steps(step.number());
-    if (step.state() != "waiting")
+  auto steps = steps_of_workflow(state);
+  for (auto step = steps.begin(); step != steps.end(); ++step) {
+    row.set_steps(step->number());
+    // The wait for a child's end also stands for the call that started it.
+    const auto next = std::next(step);
+    if (step->state() != "waiting"
+        || (next != steps.end() && next->kind() == "child" && next->state() == "waiting"
+            && next->to() == step->to()))
       continue;
     row.set_waiting(row.waiting() + 1);
     if (row.waits_for_size() < max_listed_waits)
-      *row.add_waits_for() = std::move(step);
+      *row.add_waits_for() = std::move(*step);
   }
   return {{address, std::move(row)}};
+}
+
+rows<OpenWorkflow> failed_workflow_rows(const std::string& address, const WorkflowState& state) {
+  if (state.stage() != WorkflowTurn::FAILED && state.stage() != WorkflowTurn::CANCELLED)
+    return {};
+  return {{{final_stage_name(state), address}, summary_of_workflow(address, state)}};
 }
 
 } // namespace
@@ -160,13 +215,37 @@ void add_open_workflows(detail::application_parts& app) {
   for (const auto& kind : app.kinds) {
     if (!kind.workflow)
       continue;
-    const auto rows_of
-      = [prefix = kind.name + '/'](const std::string& key, const WorkflowState& state) {
-          return open_workflow_rows(prefix + key, state);
-        };
-    app.views.push_back(
-      detail::view_adapter<OpenWorkflow>::source(open_workflows, kind.name, rows_of, {}));
+    const auto add = [&](const view<OpenWorkflow>& to, auto* rows_at) {
+      const auto rows_of
+        = [rows_at, prefix = kind.name + '/'](const std::string& key, const WorkflowState& state) {
+            return rows_at(prefix + key, state);
+          };
+      app.views.push_back(detail::view_adapter<OpenWorkflow>::source(to, kind.name, rows_of, {}));
+    };
+    add(open_workflows, open_workflow_rows);
+    add(failed_workflows, failed_workflow_rows);
   }
+}
+
+bool is_open_workflow(const WorkflowState& state) {
+  return open_stage_name(state) != nullptr;
+}
+
+OpenWorkflow summary_of_workflow(const std::string& address, const WorkflowState& state) {
+  OpenWorkflow row;
+  row.set_address(address);
+  if (const auto* ended = final_stage_name(state))
+    row.set_stage(ended);
+  else if (const auto* open = open_stage_name(state))
+    row.set_stage(open);
+  row.set_problem(state.paused().empty() ? state.failure() : state.paused());
+  if (!state.journal().empty())
+    row.set_began_ms(state.journal(0).input().time_ms());
+  row.set_ended_ms(state.ended_ms());
+  if (state.parent().has_run())
+    row.set_parent(state.parent().address());
+  row.set_reruns(state.run());
+  return row;
 }
 
 std::vector<StepProgress> steps_of_workflow(const WorkflowState& state) {
@@ -174,6 +253,13 @@ std::vector<StepProgress> steps_of_workflow(const WorkflowState& state) {
   for (const auto& turn : state.journal())
     steps.add(turn);
   return std::move(steps).finish(state.stage() == WorkflowTurn::RUNNING);
+}
+
+std::vector<StepProgress> steps_of_ended_workflow(const std::vector<WorkflowTurn>& journal) {
+  journal_steps steps;
+  for (const auto& turn : journal)
+    steps.add(turn);
+  return std::move(steps).finish(false);
 }
 
 } // namespace touchline::nodes

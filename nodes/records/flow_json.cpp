@@ -15,6 +15,8 @@ json to_json(const open_step& x) {
     out["dead_letter"] = x.dead_letter;
   if (x.is_unanswered)
     out["unanswered"] = true;
+  if (x.is_workflow)
+    out["workflow"] = true;
   return out;
 }
 
@@ -83,6 +85,8 @@ json flow_json(const flow_story& story, int64_t now_ms) {
 json flows_json(const flow_page& page, int64_t now_ms) {
   json out{{"flows", json::array()}, {"next", nullptr}};
   out["counts"] = to_json(page.counts);
+  if (!page.warning.empty())
+    out["warning"] = page.warning;
   for (const auto& x : page.flows)
     out["flows"].push_back(to_json(x, now_ms));
   if (page.next)

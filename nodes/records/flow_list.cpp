@@ -1,10 +1,17 @@
 #include "nodes/records/flow_list.hpp"
 
+#include "actors/runtime/entities/entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/application/installed_application.hpp"
+#include "nodes/application/installed_views.hpp"
+#include "nodes/application/open_workflows.hpp"
 #include "nodes/records/message_rules.hpp"
+#include "nodes/records/workflow_flows.hpp"
 #include "storage/streams/record_facts.hpp"
 #include "storage/streams/survey_flows.hpp"
+#include "touchline/detail/workflow_context.hpp"
+
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
@@ -157,9 +164,56 @@ result<void> add_completed(const storage::store& from, const storage::flow_surve
   return {};
 }
 
+/// The first open workflows, and the numbers of all.
+struct workflow_sample {
+  std::vector<std::string> addresses;
+  /// By the name of the flow that their start message begins. Empty if the sample has them all.
+  std::map<std::string, uint64_t> totals;
+};
+
+tl::expected<workflow_sample, refusal> sample_workflows(view_reader* views) {
+  workflow_sample out;
+  if (!views || !find_view(open_workflows.name))
+    return out;
+  const auto page = views->page(open_workflows, {.limit = max_flow_list_workflows});
+  if (!page)
+    return tl::unexpected{page.error()};
+  for (const auto& row : page->rows)
+    out.addresses.push_back(row.address());
+  for (const auto& kind : actors::installed_kinds().all()) {
+    if (!kind.workflow || page->next.empty())
+      continue;
+    const auto count = views->count(open_workflows, {.starts_with = kind.name + '/'});
+    if (!count)
+      return tl::unexpected{count.error()};
+    out.totals[flow_name(name_of_message(kind.workflow->start))] += *count;
+  }
+  return out;
+}
+
+/// Assumes that each open workflow was started by a command of its own, as far as there are any.
+void estimate_workflow_flows(const workflow_sample& sample, flow_page& out) {
+  uint64_t all = 0;
+  for (const auto& [name, total] : sample.totals) {
+    all += total;
+    const auto at = out.counts.find(name);
+    if (at == out.counts.end())
+      continue;
+    auto& [completed, running, overdue] = at->second.by_state;
+    const auto moved = std::min(completed, total - std::min(total, running + overdue));
+    completed -= moved;
+    running += moved;
+  }
+  if (all > 0)
+    out.warning = fmt::format("Only the first {} of {} open workflows were traced to their flows, "
+                              "so the counts are estimates and some running flows are not listed.",
+                              sample.addresses.size(), all);
+}
+
 /// Nothing if reading all records is quicker.
 result<std::optional<flow_page>> list_from_index(const storage::store& from,
-                                                 const flow_request& what, int64_t now_ms) {
+                                                 const flow_request& what, int64_t now_ms,
+                                                 view_reader* views) {
   const auto lists_completed = what.state == name_of(flow_state::completed);
   if (lists_completed && what.limit > max_indexed_flow_page)
     return std::nullopt;
@@ -172,6 +226,14 @@ result<std::optional<flow_page>> list_from_index(const storage::store& from,
   }
   if (open.size() > max_indexed_open_flows)
     return std::nullopt;
+  const auto sample = sample_workflows(views);
+  for (const auto& address : sample.value_or(workflow_sample{}).addresses) {
+    const auto found = read_open_workflow(from, address);
+    if (!found)
+      return tl::unexpected{found.error()};
+    if (const auto& step = *found)
+      open[step->correlation];
+  }
   storage::flow_query query{.set_aside = max_indexed_open_flows};
   if (lists_completed)
     query.newest = what.limit + open.size() + 1;
@@ -186,6 +248,12 @@ result<std::optional<flow_page>> list_from_index(const storage::store& from,
   if (!unfinished)
     return tl::unexpected{std::move(unfinished.error())};
   flow_page out{count_surveyed(survey->counts, *unfinished, now_ms), {}, {}};
+  if (sample)
+    estimate_workflow_flows(*sample, out);
+  else
+    out.warning = "Flows that wait only for a workflow are counted as completed, because the open "
+                  "workflows could not be listed. "
+                  + sample.error().text.text();
   if (!lists_completed)
     choose_page(std::move(*unfinished), what, now_ms, out);
   else if (auto done = add_completed(from, *survey, *unfinished, what, out); !done)
@@ -210,8 +278,9 @@ std::optional<flow_cursor> flow_cursor::parse(std::string_view text) {
   return failed == std::errc{} && end == time_end ? std::optional{out} : std::nullopt;
 }
 
-result<flow_page> list_flows(const storage::store& from, const flow_request& what, int64_t now_ms) {
-  auto indexed = list_from_index(from, what, now_ms);
+result<flow_page> list_flows(const storage::store& from, const flow_request& what, int64_t now_ms,
+                             view_reader* views) {
+  auto indexed = list_from_index(from, what, now_ms, views);
   // A node of release 0.2.0 has no index, and an oversized flow cannot be looked up in it.
   if (!indexed && indexed.error().code != storage::error_code::incompatible
       && indexed.error().code != storage::error_code::too_large)

@@ -12,12 +12,19 @@
 #include <string_view>
 #include <vector>
 
+namespace touchline {
+class view_reader;
+} // namespace touchline
+
 namespace touchline::nodes {
 
 /// Each listed flow is looked up in the index. For a longer page of completed flows, or for more
 /// unfinished flows or set-aside messages than these, it is quicker to read all records once.
 inline constexpr size_t max_indexed_flow_page = 1'000;
 inline constexpr size_t max_indexed_open_flows = 10'000;
+/// The open workflows whose flows are looked up for a list. The flows of further ones are
+/// estimated.
+inline constexpr uint32_t max_flow_list_workflows = 200;
 
 /// How many flows of one name are completed, running and overdue, and how many lost a step.
 struct flow_count {
@@ -58,12 +65,15 @@ struct flow_page {
   std::vector<flow_summary> flows;
   /// Where the next page starts; nothing on the last one.
   std::optional<flow_cursor> next;
+  /// Why the counts are not exact, and running flows are missing; empty if neither is the case.
+  std::string warning = {};
 };
 
-/// Counts all flows and lists one page. Archived records are read only for the listed flows and for
-/// late answers. The list of completed flows ends at the first one whose id has expired.
+/// Counts all flows and lists one page. Archived records are read only for the listed flows, for
+/// open workflows and for late answers. The list of completed flows ends at the first one whose id
+/// has expired. Without `views`, flows that wait only for a workflow are counted as completed.
 storage::result<flow_page> list_flows(const storage::store& from, const flow_request& what,
-                                      int64_t now_ms);
+                                      int64_t now_ms, view_reader* views = nullptr);
 
 /// The same from one pass over all records.
 storage::result<flow_page> list_flows_by_scan(const storage::store& from, const flow_request& what,

@@ -34,6 +34,8 @@ std::string names_of(const flow_summary& x) {
 std::string waiting_text(const open_step& x) {
   if (x.is_effect)
     return "waiting for the effect " + x.message + ", call " + x.id;
+  if (x.is_workflow)
+    return "waiting for the workflow " + x.to + " to end";
   if (x.is_unanswered)
     return "waiting for " + x.to + " to answer " + x.message;
   auto what = "waiting for " + x.message + " to " + x.to;

@@ -33,6 +33,8 @@ struct open_step {
   bool is_unanswered = false;
   /// It is a pending call of an effect. `to` is "effect", and `id` is as `effects` lists it.
   bool is_effect = false;
+  /// It started the workflow `to`, or ran it again, and that workflow is still open.
+  bool is_workflow = false;
 };
 
 /// The name of a message in the catalogue, or "message NUMBER".

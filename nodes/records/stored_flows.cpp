@@ -9,6 +9,7 @@
 #include "nodes/application/installed_application.hpp"
 #include "nodes/records/message_rules.hpp"
 #include "nodes/records/whole_stream.hpp"
+#include "nodes/records/workflow_flows.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -92,6 +93,8 @@ public:
       return;
     }
     ++summary.handled;
+    if (begins_workflow_run(address, record))
+      workflows_[cause.correlation()].insert(address);
     if (auto part = rules_.flow_begun_by(cause.message(), !cause.from().empty()))
       summary.parts.push_back(std::move(*part));
     if (cause.from().empty())
@@ -110,7 +113,7 @@ public:
         flows[step.first].lost.push_back(std::move(step.second));
     for (auto& [id, summary] : flows)
       summary.id = id;
-    return add_unanswered(from);
+    return add_unanswered(from).and_then([&] { return add_open_workflows(from); });
   }
 
   std::map<std::string, flow_summary> flows;
@@ -133,6 +136,25 @@ private:
     return {};
   }
 
+  /// Any other open step explains better what a flow is waiting for.
+  result<void> add_open_workflows(const storage::store& from) {
+    for (const auto& [id, addresses] : workflows_) {
+      auto& open = flows[id].open;
+      if (!open.empty())
+        continue;
+      for (const auto& address : addresses) {
+        auto found = read_open_workflow(from, address);
+        if (!found)
+          return tl::unexpected{std::move(found.error())};
+        if (auto& step = *found; step && step->correlation == id)
+          open.push_back(std::move(*step));
+      }
+    }
+    return {};
+  }
+
+  /// By flow: the workflows that it has started or run again.
+  std::map<std::string, std::set<std::string>> workflows_;
   /// By address and id: the position of the command, and its step.
   std::map<std::pair<std::string, std::string>, std::pair<uint64_t, open_step>> deferred_;
   const message_rules& rules_ = extension<message_rules>();

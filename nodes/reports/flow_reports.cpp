@@ -2,6 +2,7 @@
 
 #include "nodes/records/flow_json.hpp"
 #include "nodes/records/flow_text.hpp"
+#include "nodes/views/stored_views.hpp"
 
 #include <sstream>
 
@@ -9,11 +10,17 @@ namespace touchline::reports {
 
 namespace {
 
+std::string open_step_text(const nodes::open_step& step) {
+  if (step.is_workflow)
+    return "the workflow " + step.to;
+  return (step.is_unanswered ? "the answer to " : "") + step.message + " to " + step.to
+         + (step.dead_letter.empty() ? "" : " (dead letter)");
+}
+
 std::string waits_for(const nodes::flow_summary& x) {
   std::string out;
   for (auto& step : x.open)
-    out += (out.empty() ? "" : ", ") + std::string{step.is_unanswered ? "the answer to " : ""}
-           + step.message + " to " + step.to + (step.dead_letter.empty() ? "" : " (dead letter)");
+    out += (out.empty() ? "" : ", ") + open_step_text(step);
   for (auto& step : x.lost)
     out += (out.empty() ? "" : ", ") + std::string{"lost "} + step.message + " to " + step.to;
   return out;
@@ -42,8 +49,9 @@ std::optional<nodes::flow_request> flow_request_of(std::string state, size_t lim
 }
 
 report_result flows_report(const record_source& from, const nodes::flow_request& what,
-                           int64_t now_ms) {
-  const auto page = nodes::list_flows(from.store, what, now_ms);
+                           int64_t now_ms, view_reader* views) {
+  const auto derived = views ? nullptr : nodes::read_views_from(from.store);
+  const auto page = nodes::list_flows(from.store, what, now_ms, views ? views : derived.get());
   if (!page)
     return read_failure(page.error());
   text_table table{{{"State"},
@@ -65,6 +73,8 @@ report_result flows_report(const record_source& from, const nodes::flow_request&
   }
   if (page->next)
     out.after += next_page_text("flows", page->next->text());
+  if (!page->warning.empty())
+    out.after += page->warning + '\n';
   return out;
 }
 

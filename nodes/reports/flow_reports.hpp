@@ -17,9 +17,10 @@ inline constexpr const char* invalid_flow_cursor
 std::optional<nodes::flow_request> flow_request_of(std::string state, size_t limit,
                                                    const std::string& after);
 
-/// Counts all flows, and lists one page of them with what they are waiting for.
+/// Counts all flows, and lists one page of them with what they are waiting for. Without `views`,
+/// the open workflows are found by reading all workflows from the store.
 report_result flows_report(const record_source& from, const nodes::flow_request& what,
-                           int64_t now_ms);
+                           int64_t now_ms, view_reader* views = nullptr);
 
 /// One flow. Its text is a list of steps, unless `draw` is given.
 report_result flow_report(const record_source& from, const std::string& id, int64_t now_ms,

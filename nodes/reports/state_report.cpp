@@ -37,11 +37,22 @@ report_result with_steps_and_timers(const storage::store& store, const std::stri
   const auto timers = (*replay)->timers();
   const auto add = [&out, &style](const char* name, report part) {
     out.data[name] = std::move(part.data);
-    if (!part.table->rows.empty())
-      out.after.append(out.after.empty() ? "" : "\n").append(to_text(*part.table, style));
+    const auto text
+      = part.table && !part.table->rows.empty() ? to_text(*part.table, style) : part.before;
+    if (!text.empty())
+      out.after.append(out.after.empty() ? "" : "\n").append(text);
   };
-  if (const auto* journal = dynamic_cast<const WorkflowState*>(&(*replay)->state().state_message()))
-    add("steps", steps_report(*journal, timers));
+  if (const auto* state = dynamic_cast<const WorkflowState*>(&(*replay)->state().state_message())) {
+    auto steps = steps_report(store, address, (*replay)->position(), *state, timers);
+    add("workflow", stage_report(address, *state));
+    // The state is worth showing even if older records are damaged.
+    if (steps)
+      add("steps", std::move(*steps));
+    else
+      add("steps_error", {steps.error().text.text(),
+                          {},
+                          "Its steps cannot be read. " + steps.error().text.text() + '\n'});
+  }
   add("timers", timers_report(timers));
   return out;
 }

@@ -58,12 +58,13 @@ void add_failing_effect(OpenWorkflow& workflow, const std::vector<EffectsReport:
 }
 
 bool has_address_stage_and_age(const OpenWorkflow& x, const workflow_filter& filter) {
-  if ((filter.began_before_ms || filter.began_after_ms) && x.began_ms() == 0)
+  const auto time_ms = filter.wants_ended() ? x.ended_ms() : x.began_ms();
+  if ((filter.before_ms || filter.after_ms) && time_ms == 0)
     return false;
   return (!filter.address || filter.address(x.address()))
          && (filter.stage.empty() || x.stage() == filter.stage)
-         && x.began_ms() <= filter.began_before_ms.value_or(INT64_MAX)
-         && x.began_ms() > filter.began_after_ms.value_or(INT64_MIN);
+         && time_ms <= filter.before_ms.value_or(INT64_MAX)
+         && time_ms > filter.after_ms.value_or(INT64_MIN);
 }
 
 /// A row lists only the first waiting steps, and none once the function has ended, so the pending
@@ -81,15 +82,23 @@ bool is_waiting_for(const OpenWorkflow& x, const std::vector<EffectsReport::Call
          || std::ranges::any_of(calls, fits, &EffectsReport::Call::effect);
 }
 
+/// The rows that a search looks at.
+struct workflow_range {
+  view<OpenWorkflow> of;
+  view_range all;
+};
+
 tl::expected<found_workflows, refusal> read_workflow_page(view_reader& views,
-                                                          const std::string& prefix,
+                                                          const workflow_range& where,
                                                           const std::string& after, uint32_t limit,
                                                           const call_source& calls) {
-  auto page
-    = views.page(nodes::open_workflows, {.starts_with = prefix, .after = after, .limit = limit});
+  auto range = where.all;
+  range.after = after;
+  range.limit = limit;
+  auto page = views.page(where.of, range);
   if (!page)
     return tl::unexpected{page.error()};
-  const auto total = views.count(nodes::open_workflows, {.starts_with = prefix});
+  const auto total = views.count(where.of, where.all);
   if (!total)
     return tl::unexpected{total.error()};
   found_workflows out{std::move(page->rows), *total, std::move(page->next)};
@@ -100,29 +109,33 @@ tl::expected<found_workflows, refusal> read_workflow_page(view_reader& views,
 }
 
 /// Its cursor is the last address of the previous page.
-tl::expected<found_workflows, refusal> scan_workflows(view_reader& views, const std::string& prefix,
+tl::expected<found_workflows, refusal> scan_workflows(view_reader& views,
+                                                      const workflow_range& where,
                                                       const std::string& after, size_t limit,
                                                       const call_source& calls,
                                                       const workflow_filter& filter) {
   found_workflows out;
-  view_range range{.starts_with = prefix, .limit = max_page_rows};
+  auto range = where.all;
+  range.limit = max_page_rows;
   for (auto has_more = true; has_more;) {
-    auto page = views.page(nodes::open_workflows, range);
+    auto page = views.page(where.of, range);
     if (!page)
       return tl::unexpected{page.error()};
     std::erase_if(page->rows, [&](const auto& x) { return !has_address_stage_and_age(x, filter); });
-    const auto needs_calls = out.rows.size() < limit || !filter.waiting_for.empty();
+    const auto needs_calls
+      = out.rows.size() < limit || !filter.waiting_for.empty() || !filter.problem.empty();
     const auto pending
       = read_workflow_calls(page->rows, needs_calls ? calls : call_source{}, out.effects_error);
     for (auto& x : page->rows) {
       const auto& own = pending.at(x.address() + '#');
-      if (!is_waiting_for(x, own, filter.waiting_for))
+      add_failing_effect(x, own);
+      if (!is_waiting_for(x, own, filter.waiting_for) || !x.problem().contains(filter.problem))
         continue;
       ++out.total;
       if (x.address() <= after)
         continue;
       if (out.rows.size() < limit)
-        add_failing_effect(out.rows.emplace_back(std::move(x)), own);
+        out.rows.push_back(std::move(x));
       else
         out.next = out.rows.back().address();
     }
@@ -140,9 +153,15 @@ tl::expected<found_workflows, refusal> find_workflows(view_reader& views, const 
                                                       const workflow_filter& filter) {
   if (!nodes::find_view(nodes::open_workflows.name))
     return found_workflows{};
-  auto out = filter.is_empty()
-               ? read_workflow_page(views, prefix, after, static_cast<uint32_t>(limit), calls)
-               : scan_workflows(views, prefix, after, limit, calls, filter);
+  const auto is_ended = filter.wants_ended();
+  const workflow_range where{
+    is_ended ? nodes::failed_workflows : nodes::open_workflows,
+    {.prefix = is_ended ? view_key{filter.stage} : view_key{}, .starts_with = prefix}};
+  const auto own_calls = is_ended ? call_source{} : calls;
+  const auto takes_all = is_ended ? !filter.has_more_than_stage() : filter.is_empty();
+  auto out = takes_all && limit <= max_page_rows
+               ? read_workflow_page(views, where, after, static_cast<uint32_t>(limit), own_calls)
+               : scan_workflows(views, where, after, limit, own_calls, filter);
   if (out)
     out->is_incomplete = views.is_incomplete();
   return out;

@@ -1,11 +1,13 @@
-// send.
+// rerun, send, delete.
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/message_json.hpp"
 #include "messages/runtime/queries.hpp"
 #include "messages/runtime/redact.hpp"
+#include "messages/runtime/workflows.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/records/message_fields.hpp"
 #include "nodes/shell/batches/audited_message.hpp"
+#include "nodes/shell/batches/workflow_commands.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
 #include "nodes/shell/shell_extension.hpp"
@@ -23,6 +25,9 @@ tl::expected<const message_info*, std::string> find_sendable(const std::string& 
   const auto* info = catalogue_data::find(name);
   if (!info)
     return tl::unexpected{nodes::unknown_message(name, "help messages")};
+  // Its type can hold a journal, and so counts as one with secrets.
+  if (info->number == number_of<WorkflowRerun>)
+    return tl::unexpected{"Use the command `rerun` to send " + name + '.'};
   if (is_for_built_in(*info) && may_hold_secrets(*info->descriptor))
     return tl::unexpected{name + " contains secrets that should not appear on screen. Use `"
                           + program_name() + " account`, which prompts for them."};
@@ -114,6 +119,7 @@ std::string send_example() {
 
 std::vector<command> action_family() {
   return {
+    rerun_command(),
     {"send",
      {{"MESSAGE", word_kind::message}, {"FIELD=VALUE", word_kind::field, false, true}},
      {{"--id", "ID", word_kind::text, "command ID (default: generated)"},

@@ -77,6 +77,8 @@ struct option {
   std::string value;
   word_kind kind = word_kind::text;
   std::string help;
+  /// The values that completion offers.
+  std::vector<std::string> choices = {};
 };
 
 /// A command as it was typed. Everything in it has been checked against the command's parameters

@@ -23,7 +23,7 @@ std::vector<command> subscription_family();
 /// effects, workflows, cancel.
 std::vector<command> effect_family();
 
-/// send.
+/// rerun, send, delete.
 std::vector<command> action_family();
 
 /// top, actors, inspect, at, supervisors, metrics, tail, restart, passivate, log-level, snapshot.

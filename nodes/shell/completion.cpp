@@ -71,8 +71,11 @@ private:
       else if (!text.starts_with("--"))
         places.push_back(text);
     }
-    if (waiting)
+    if (waiting) {
+      for (const auto& x : waiting->choices)
+        offer(x);
       return offer_kind(waiting->kind, places);
+    }
     if (typed_.starts_with("--"))
       for (auto& x : what_->options)
         if (std::ranges::find(given, x.name) == given.end())

@@ -59,8 +59,8 @@ public:
     for (auto& step : story_.steps)
       out += line(step);
     for (auto& step : story_.summary.open)
-      // A dead letter is a step already, and so is an unanswered command.
-      if (step.dead_letter.empty() && !step.is_unanswered)
+      // A dead letter is a step already, as are an unanswered command and a workflow's start.
+      if (step.dead_letter.empty() && !step.is_unanswered && !step.is_workflow)
         out += row("", "", arrow(step.from, step.to, waiting),
                    step.message + red("  waiting", style_));
     return out;
@@ -134,6 +134,9 @@ std::string waits_text(const open_step& step, int64_t now_ms) {
   if (step.is_effect)
     return "Waiting for the effect " + step.message + ", call " + step.id + ". Run `effects "
            + step.message + "` to see why.\n";
+  if (step.is_workflow)
+    return "Waiting for the workflow " + step.to + " to end. Run `inspect " + step.to
+           + "` to see its steps.\n";
   auto what = "Waiting for " + step.to + (step.is_unanswered ? " to answer " : " to handle ")
               + step.message;
   if (!step.dead_letter.empty())

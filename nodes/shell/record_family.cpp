@@ -1,4 +1,5 @@
 // history, flows, flow, dead-letters.
+#include "nodes/access/gateway_views.hpp"
 #include "nodes/reports/dead_letter_reports.hpp"
 #include "nodes/reports/flow_reports.hpp"
 #include "nodes/reports/history_report.hpp"
@@ -43,7 +44,8 @@ result show_flows(session& with, const invocation& how) {
   const auto what = reports::flow_request_of(state, row_limit(how), how.value("--after"));
   if (!what)
     return tl::unexpected{std::string{reports::invalid_flow_cursor}};
-  auto out = with.explained(reports::flows_report({with.store()}, *what, now_ms));
+  const auto views = nodes::read_views_through(with.access(), with.questions().credential());
+  auto out = with.explained(reports::flows_report({with.store()}, *what, now_ms, views.get()));
   if (out) {
     std::vector<std::string> ids;
     for (const auto& x : out->data["flows"])

@@ -10,7 +10,7 @@ import { entityHref, isGateway } from './entity_link.js';
 import { searchForm } from './search_form.js';
 import { dayAndTime } from './units.js';
 import { Unpolled } from './unpolled.js';
-import { stepList } from './workflow_steps.js';
+import { stageBadge, stepList, workflowNotes } from './workflow_steps.js';
 
 function reload() {
   expire('/v1/cluster/state');
@@ -26,18 +26,20 @@ function placeText({ address, position, partition, node, passive }) {
 
 /** @param {Api.ClusterState} entity */
 function stateCards(entity) {
-  const { state, steps, timers = [] } = entity;
+  const { state, workflow, steps = [], steps_error: stepsError, timers = [] } = entity;
   /** @param {string} name A workflow names its timers after its steps. */
-  const timerName = name => (steps && /^\d+$/u.test(name) ? `Step ${name}` : name);
+  const timerName = name => (workflow && /^\d+$/u.test(name) ? `Step ${name}` : name);
   return div(
     {},
-    steps &&
+    workflow?.stage &&
       card(
         'Steps',
-        (state.paused || state.failure) && p({ class: 'bad-words' }, state.paused || state.failure),
-        steps.length
-          ? stepList(steps)
-          : p({ class: 'quiet' }, 'The workflow has ended. An earlier state shows its steps.')
+        p({}, 'Stage: ', stageBadge(workflow.stage)),
+        ...workflowNotes(workflow),
+        stepsError && p({ class: 'bad-words' }, `Its steps cannot be read. ${stepsError}`),
+        steps.length > 0 && stepList(steps),
+        ['failed', 'cancelled'].includes(workflow.stage) &&
+          p({ class: 'quiet' }, 'To run it again, use "rerun" in the shell, with "--from-step" for a later step.')
       ),
     timers.length > 0 &&
       card(

@@ -4,7 +4,7 @@ import { read } from '../components/data.js';
 import { dataTable } from '../components/data_table.js';
 import { a, Component, div, el, h2, li, ol, p, section, span, strong } from '../components/elements.js';
 import { number } from '../components/formats.js';
-import { badge, empty, instead } from '../components/pieces.js';
+import { badge, empty, instead, notice } from '../components/pieces.js';
 import { entityLink } from './entity_link.js';
 import { pageButtons } from './paging.js';
 import { searchForm } from './search_form.js';
@@ -40,7 +40,7 @@ const flowColumns = [
   {
     title: 'Waiting for',
     class: 'wide',
-    cell: x => x.waits_for.map(y => `${y.message} to ${y.to}`).join(', ') || '–'
+    cell: x => x.waits_for.map(y => (y.workflow ? `the workflow ${y.to}` : `${y.message} to ${y.to}`)).join(', ') || '–'
   }
 ];
 
@@ -97,6 +97,7 @@ export function FlowsPage() {
   return div(
     {},
     finder(),
+    source.data.warning && notice('warn', 'Some running flows are missing', source.data.warning),
     div(
       { class: 'tiles' },
       tile('Completed', number(total('completed')), 'flows'),
@@ -139,6 +140,7 @@ export function FlowPage({ id }) {
         ` · started ${dayAndTime(flow.began_ms)} · ${plural(flow.handled, 'message')} handled`,
         flow.state === 'completed' ? ` in ${number(flow.ended_ms - flow.began_ms)} ms` : ''
       ),
+      ...flow.waits_for.filter(x => x.workflow).map(x => p({}, 'Waiting for the workflow ', entityLink(x.to), ' to end.')),
       scroller('Sequence diagram of the steps listed below', el(Sequence, { flow }))
     ),
     section(

@@ -25,10 +25,10 @@ export function sequenceOf(flow) {
     kind: x.dead_letter ? 'dead' : 'handled',
     words: x.dead_letter ? `became dead letter ${x.dead_letter}` : ''
   }));
-  // A dead letter that a step stands for is not drawn again as one that waits.
+  // A dead letter that a step stands for is not drawn again as one that waits, nor is a workflow's start.
   const drawn = new Set(flow.steps.map(x => x.dead_letter).filter(Boolean));
   for (const x of flow.waits_for)
-    if (!drawn.has(x.dead_letter))
+    if (!drawn.has(x.dead_letter) && !x.workflow)
       arrows.push({
         from: null,
         to: place(x.to),

@@ -1,13 +1,13 @@
-// The steps of a workflow as a numbered list.
-import { li, ol, span, strong } from '../components/elements.js';
+// A workflow's stage and parent, and its steps as a numbered list.
+import { li, ol, p, span, strong } from '../components/elements.js';
 import { badge } from '../components/pieces.js';
 import { entityLink } from './entity_link.js';
-import { dayAndTime, duration } from './units.js';
+import { dayAndTime, duration, plural } from './units.js';
 
 /** @typedef {Api.ClusterWorkflows['workflows'][number]['waits_for'][number]} Step */
 
-const verbs = { call: 'Call', send: 'Send', sleep: 'Sleep', signal: 'Wait for' };
-const colours = { waiting: 'under-way', done: 'good', refused: 'bad', 'timed-out': 'bad' };
+const verbs = { call: 'Call', send: 'Send', sleep: 'Sleep', signal: 'Wait for', child: 'Wait for child' };
+const colours = { waiting: 'under-way', done: 'good', refused: 'bad', failed: 'bad', 'timed-out': 'bad' };
 
 /** @param {number} ms */
 const elapsed = ms => (ms < 1000 ? `${Math.max(ms, 0)} ms` : duration(ms));
@@ -16,9 +16,8 @@ const elapsed = ms => (ms < 1000 ? `${Math.max(ms, 0)} ms` : duration(ms));
 const stepItem = step =>
   li(
     { key: step.number },
-    `${step.number}. ${verbs[step.kind]} `,
-    strong({}, step.message),
-    step.to && [' → ', entityLink(step.to)],
+    `${step.number}. ${step.compensation ? 'Compensate with' : verbs[step.kind]} `,
+    step.kind === 'child' ? entityLink(step.to) : [strong({}, step.message), step.to && [' → ', entityLink(step.to)]],
     ' ',
     badge(step.state.replace('-', ' '), colours[step.state]),
     span(
@@ -28,6 +27,18 @@ const stepItem = step =>
     ),
     step.error && span({ class: 'bad-words' }, step.error)
   );
+
+const stageColours = { paused: 'bad', failed: 'bad', cancelled: 'bad', completed: 'good' };
+
+/** @param {string} stage */
+export const stageBadge = stage => badge(stage, stageColours[stage] ?? 'under-way');
+
+/** @param {{parent: string, reruns: number, problem: string}} workflow */
+export const workflowNotes = ({ parent, reruns, problem }) => [
+  parent && p({ class: 'quiet' }, 'Child of ', entityLink(parent)),
+  reruns > 0 && p({ class: 'quiet' }, `Rerun ${plural(reruns, 'time')}`),
+  problem && p({ class: 'bad-words' }, problem)
+];
 
 /** @param {Step[]} steps */
 export const stepList = steps => ol({ class: 'tree records' }, ...steps.map(stepItem));

@@ -1,4 +1,5 @@
 #include "actors/runtime/time/clock.hpp"
+#include "nodes/access/gateway_views.hpp"
 #include "nodes/access/league_access.hpp"
 #include "nodes/access/open_access.hpp"
 #include "nodes/command_line/commands.hpp"
@@ -17,8 +18,11 @@ int print_flows(const common_options& options, const std::string& state, size_t 
                                                                    : expected_reads::some);
   if (!store)
     return fail(store.error());
+  // A cluster's gateways already know its open workflows.
+  const auto connection = options.connect ? open_access(options).value_or(nullptr) : nullptr;
+  const auto views = connection ? read_views_through(*connection) : nullptr;
   const auto now_ms = actors::system_clock().now_ms();
-  return print_report(reports::flows_report({**store, program_name()}, *what, now_ms),
+  return print_report(reports::flows_report({**store, program_name()}, *what, now_ms, views.get()),
                       options.format);
 }
 

@@ -3,6 +3,7 @@
 #include "messages/runtime/catalogue_check.hpp"
 #include "messages/runtime/permissions.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
+#include "nodes/front/operations/audited_requests.hpp"
 
 namespace touchline::front {
 
@@ -52,10 +53,12 @@ void authenticate(gateway& services, gateway_hooks& hooks, const shared_exchange
   if (!token && !from_url)
     return hooks.admit_visitor(
       x, [x, then = std::move(then)](bool is_admitted) { receive_visitor(*x, is_admitted, then); });
-  auto go_on = [x, then = std::move(then)](tl::expected<Grant, problem> grant) {
+  auto go_on = [&services, x, token, then = std::move(then)](tl::expected<Grant, problem> grant) {
     if (!grant)
       return x->refuse(grant.error());
     x->holder = std::move(*grant);
+    if (token)
+      audit_operator_action(services, *x, *token);
     then();
   };
   if (token)

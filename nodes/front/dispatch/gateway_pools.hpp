@@ -36,6 +36,8 @@ struct gateway_pools {
   job_queue& view_reads = operators.add_queue("views");
   /// For operators' questions about the cluster.
   job_queue& operator_questions = operators.add_queue("operators");
+  /// Writes operators' actions to the audit log, before their responses are sent.
+  job_queue& audit_notes = operators.add_queue("audit", max_waiting_short_jobs);
   /// For requests of /metrics that wait for the caller's rights.
   job_queue& metrics_filters = operators.add_queue("metrics");
 

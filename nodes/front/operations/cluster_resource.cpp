@@ -297,7 +297,9 @@ cluster_resource::result cluster_resource::show_flows(const operator_request& ho
                           "`after` must be the value of `next` from the previous page.", "after");
   // The report would also lay out its tables.
   const auto now_ms = services_.time.now_ms();
-  const auto page = nodes::list_flows(nodes::background_store_of(services_.access), *what, now_ms);
+  const auto views = services_.views.reader({.timeout_ms = workflow_list_timeout_ms});
+  const auto page
+    = nodes::list_flows(nodes::background_store_of(services_.access), *what, now_ms, views.get());
   if (!page)
     return data_of_report(reports::read_failure(page.error()));
   return nodes::flows_json(*page, now_ms);
@@ -332,13 +334,20 @@ cluster_resource::result cluster_resource::show_history(const operator_request& 
 }
 
 cluster_resource::result cluster_resource::show_workflows(const operator_request& how) {
+  const reports::workflow_filter filter{.stage = how.text("stage")};
+  if (!filter.is_empty() && !filter.wants_ended()
+      && !std::ranges::contains(nodes::open_workflow_stages, filter.stage))
+    return wrong_question(INVALID_ARGUMENT,
+                          "`stage` must be running, cancelling, compensating, paused, finishing, "
+                          "failed or cancelled.",
+                          "stage");
   const auto views = services_.views.reader({.timeout_ms = workflow_list_timeout_ms});
   reports::call_source calls;
   // An effect's error can hold private data, so only operators may list pending calls.
   if (may_act(how.caller))
     calls = [this](const EffectsList& page) { return read_pending_calls(services_, page); };
-  return data_of_report(
-    reports::workflows_report(*views, how.text("prefix"), how.text("after"), how.limit(), calls));
+  return data_of_report(reports::workflows_report(*views, how.text("prefix"), how.text("after"),
+                                                  how.limit(), calls, filter));
 }
 
 cluster_resource::result cluster_resource::show_views(const operator_request&) {

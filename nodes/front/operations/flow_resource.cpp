@@ -30,9 +30,12 @@ json to_json(const nodes::flow_story& story, int64_t now_ms) {
            {"waits_for", json::array()},
            {"lost", json::array()},
            {"steps", json::array()}};
-  for (auto& step : x.open)
+  for (auto& step : x.open) {
     out["waits_for"].push_back(
       {{"message", step.message}, {"to", step.to}, {"dead_letter", step.dead_letter}});
+    if (step.is_workflow)
+      out["waits_for"].back()["workflow"] = true;
+  }
   for (auto& step : x.lost)
     out["lost"].push_back(
       {{"message", step.message}, {"to", step.to}, {"dead_letter", step.dead_letter}});

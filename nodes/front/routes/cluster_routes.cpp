@@ -192,37 +192,51 @@ json flows_schema() {
   open["deadline_ms"] = number();
   open["unanswered"] = {{"type", "boolean"},
                         {"description", "The command was handled, but its answer has not come."}};
-  auto flow
-    = object_of({{"id", text()},
-                 {"flow", text("The name of the flow.")},
-                 {"parts", list_of(text())},
-                 {"message", text()},
-                 {"state", text()},
-                 {"began_ms", number()},
-                 {"ended_ms", number()},
-                 {"deadline_ms", number()},
-                 {"handled", number()},
-                 {"waits_for", list_of(object_of(std::move(open), {"dead_letter", "unanswered"}))},
-                 {"lost", list_of(object_of(std::move(lost)))}});
+  open["workflow"] = flag("The message was handled, but the workflow that it began is still open.");
+  auto flow = object_of(
+    {{"id", text()},
+     {"flow", text("The name of the flow.")},
+     {"parts", list_of(text())},
+     {"message", text()},
+     {"state", text()},
+     {"began_ms", number()},
+     {"ended_ms", number()},
+     {"deadline_ms", number()},
+     {"handled", number()},
+     {"waits_for", list_of(object_of(std::move(open), {"dead_letter", "unanswered", "workflow"}))},
+     {"lost", list_of(object_of(std::move(lost)))}});
   auto counts = object_of({{"completed", number()},
                            {"running", number()},
                            {"overdue", number()},
                            {"lost_a_step", number()}});
   return object_of({{"counts", map_of(std::move(counts))},
                     {"flows", list_of(std::move(flow))},
-                    {"next", next_page_schema()}});
+                    {"warning", text("Why the counts are not exact.")},
+                    {"next", next_page_schema()}},
+                   {"warning"});
 }
 
 json workflow_steps_schema(const char* description) {
-  auto step = object_of({{"number", number("The step's number, from 1.")},
-                         {"kind", text("One of call, send, sleep or signal.")},
-                         {"message", text("The message's name. Empty for a sleep.")},
-                         {"to", text("The receiver's address, if it is an entity.")},
-                         {"state", text("One of waiting, done, refused, timed-out or passed.")},
-                         {"began_ms", number("When it started, in milliseconds since 1970.")},
-                         {"ended_ms", number("When it ended, or 0.")},
-                         {"error", text("Why the call failed.")}});
+  auto step = object_of(
+    {{"number", number("The step's number, from 1.")},
+     {"kind", text("One of call, send, sleep, signal, or child for the wait for a child's end.")},
+     {"message", text("The message's name. Empty for a sleep.")},
+     {"to", text("The receiver's address, if it is an entity.")},
+     {"state", text("One of waiting, done, refused, failed, timed-out or passed.")},
+     {"began_ms", number("When it started, in milliseconds since 1970.")},
+     {"ended_ms", number("When it ended, or 0.")},
+     {"error", text("Why the call or the child failed.")},
+     {"compensation", flag("Whether the call undoes an earlier step.")}});
   return with_description(description, list_of(std::move(step)));
+}
+
+json workflow_stage_fields() {
+  return {{"stage", text("One of running, cancelling, compensating, paused, finishing, completed, "
+                         "failed or cancelled.")},
+          {"problem", text("Why it is paused or compensating, has failed or was cancelled. In the "
+                           "list of open workflows, operators also see a failing effect.")},
+          {"parent", text("The address of the workflow whose child it is, or empty.")},
+          {"reruns", number("How often it has been run again.")}};
 }
 
 json entity_state_schema() {
@@ -236,8 +250,10 @@ json entity_state_schema() {
      {"passive", flag()},
      {"state", with_description("The state's fields, except empty ones.", map_of(true))},
      {"timers", with_description("The running timers.", list_of(std::move(timer)))},
-     {"steps", workflow_steps_schema("A workflow's steps. Empty once it has ended.")}},
-    {"timers", "steps"});
+     {"workflow", with_description("A workflow's progress.", object_of(workflow_stage_fields()))},
+     {"steps", workflow_steps_schema("The steps of a workflow's latest run.")},
+     {"steps_error", text("Why a workflow's steps cannot be read.")}},
+    {"timers", "workflow", "steps", "steps_error"});
 }
 
 json entity_history_schema() {
@@ -261,16 +277,15 @@ json entity_history_schema() {
 }
 
 json workflows_schema() {
-  auto row = object_of(
-    {{"address", text()},
-     {"stage", text("One of running, compensating, paused or finishing.")},
-     {"began_ms", number("When it started or last restarted; 0 while it is finishing.")},
-     {"steps", number("The number of steps so far; 0 while it is finishing.")},
-     {"waiting", number("The number of steps that are waiting.")},
-     {"waits_for", workflow_steps_schema("The first five waiting steps.")},
-     {"problem", text("Why it is paused or compensating. Operators also see a failing effect.")}});
+  auto fields = workflow_stage_fields();
+  fields.update({{"address", text()},
+                 {"began_ms", number("When it started or last restarted; 0 once it has ended.")},
+                 {"ended_ms", number("When it failed or was cancelled, or 0.")},
+                 {"steps", number("The number of steps so far; 0 once it has ended.")},
+                 {"waiting", number("The number of steps that are waiting.")},
+                 {"waits_for", workflow_steps_schema("The first five waiting steps.")}});
   return object_of(
-    {{"workflows", with_description("The open workflows.", list_of(std::move(row)))},
+    {{"workflows", with_description("The workflows.", list_of(object_of(std::move(fields))))},
      {"total", number("The number of workflows on all pages.")},
      {"incomplete", flag("Whether damaged or blocked workflows are missing.")},
      {"effects_error", text("Why failing effects may be missing from the problems.")},
@@ -388,11 +403,15 @@ void add_cluster_routes(route_list& routes, gateway& services) {
                       {"to", "query", "End at this position", "integer"},
                       limit},
        .response = {"ClusterHistory", json_schema::entity_history_schema()}});
-  add(
-    "workflows", &cluster_resource::show_workflows,
-    {.summary = "List open workflows by address, one page at a time",
-     .parameters = {{"prefix", "query", "Only addresses that begin with this text"}, after, limit},
-     .response = {"ClusterWorkflows", json_schema::workflows_schema()}});
+  add("workflows", &cluster_resource::show_workflows,
+      {.summary = "List open, failed or cancelled workflows by address, one page at a time",
+       .parameters = {{"prefix", "query", "Only addresses that begin with this text"},
+                      {"stage", "query",
+                       "One of running, cancelling, compensating, paused, finishing, failed or "
+                       "cancelled. By default, all open workflows."},
+                      after,
+                      limit},
+       .response = {"ClusterWorkflows", json_schema::workflows_schema()}});
   add("views", &cluster_resource::show_views,
       {.summary = "List this gateway's views and their build progress",
        .response = {"ClusterViews", json_schema::views_schema()}});

@@ -17,6 +17,8 @@ namespace {
 
 json flow_schema() {
   json step{{"message", text()}, {"to", text()}, {"dead_letter", text()}};
+  auto open = step;
+  open["workflow"] = flag("The message was handled, but the workflow that it began is still open.");
   return object_of(
     {{"id", text()},
      {"message", text("The name of the message that started the flow.")},
@@ -26,7 +28,7 @@ json flow_schema() {
      {"deadline_ms", number()},
      {"handled", number()},
      {"parts", list_of(text("A flow ID."))},
-     {"waits_for", list_of(object_of(step))},
+     {"waits_for", list_of(object_of(std::move(open), {"workflow"}))},
      {"lost", list_of(object_of(step))},
      {"steps", list_of(object_of({{"message", text()},
                                   {"at", text()},

@@ -33,17 +33,6 @@ constexpr std::array<target_state_words, 5> target_states{{
   {"not_attempted", "not attempted"},
 }};
 
-/// The command as the audit log shows it.
-std::string batch_command_line(const invocation& how, const batch_action& action) {
-  auto out = action.command;
-  for (const auto& argument : how.arguments)
-    out += ' ' + as_word(argument);
-  for (const auto& [name, value] : how.options)
-    if (name != "--yes")
-      out += ' ' + name + (value.empty() ? "" : ' ' + as_word(value));
-  return out;
-}
-
 /// The count and the first `limit` targets.
 std::string batch_preview(const session& with, const batch_targets& targets,
                           const batch_action& action, size_t limit) {
@@ -103,7 +92,7 @@ std::string batch_failures(const batch_run& run) {
 /// The audit log gets one entry before the batch and one after it, even after Ctrl-C.
 void run_audited_batch(session& with, const invocation& how, const batch_action& action,
                        batch_run& run) {
-  const auto what = batch_command_line(how, action);
+  const auto what = audited_command_line(action.command, how);
   with.questions().note(what, "begun");
   action.act(run);
   run.clear_progress();
@@ -143,6 +132,15 @@ std::vector<option> with_batch_options(std::vector<option> options) {
   return options;
 }
 
+std::string audited_command_line(std::string command, const invocation& how) {
+  for (const auto& argument : how.arguments)
+    command += ' ' + as_word(argument);
+  for (const auto& [name, value] : how.options)
+    if (name != "--yes")
+      command += ' ' + name + (value.empty() ? "" : ' ' + as_word(value));
+  return command;
+}
+
 bool wants_batch(const invocation& how, const target_pattern& target) {
   return target.is_pattern || how.has("--dry-run");
 }
@@ -162,7 +160,8 @@ batch_result run_batch(session& with, const invocation& how, const batch_targets
   }
   if (with.options().interactive || with.options().format == output_format::text)
     std::cout << batch_preview(with, targets, action, max_listed_targets) << std::flush;
-  const auto question = action.verb + ' ' + counted(count, action.noun, action.plural) + '?';
+  const auto question = (action.warning.empty() ? "" : action.warning + ' ') + action.verb + ' '
+                        + counted(count, action.noun, action.plural) + '?';
   if (const auto agreed = confirm(with, how, action.command, question); !agreed)
     return tl::unexpected{agreed.error()};
   run_audited_batch(with, how, action, run);

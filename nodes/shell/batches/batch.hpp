@@ -28,10 +28,15 @@ struct batch_action {
   bool skips_missing = false;
   /// Whole lines that follow the count if any target succeeded.
   std::string advice = {};
+  /// Sentences that precede the question.
+  std::string warning = {};
 };
 
 /// Adds --dry-run and --yes to a command's options.
 std::vector<option> with_batch_options(std::vector<option> options = {});
+
+/// A command with its arguments and options, as the audit log shows it.
+std::string audited_command_line(std::string command, const invocation& how);
 
 /// Whether a command needs a batch, instead of its form for a single target.
 bool wants_batch(const invocation& how, const target_pattern& target);

@@ -1,4 +1,4 @@
-// The commands about workflows, which are part of `effect_family`.
+// The commands about workflows, which are part of `effect_family` and `action_family`.
 #pragma once
 
 #include "nodes/shell/command.hpp"
@@ -7,5 +7,6 @@ namespace touchline::shell {
 
 command workflows_command();
 command cancel_command();
+command rerun_command();
 
 } // namespace touchline::shell

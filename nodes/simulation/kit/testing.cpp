@@ -249,13 +249,23 @@ workflow_progress simulation::progress(const std::string& address) {
   if (has_expired(store, address))
     return {workflow_stage::expired};
   const auto stored = stored_workflow(store, address);
-  return {public_stage(stored.stage()), stored.paused(), stored.failure()};
+  return {public_stage(stored.stage()), stored.paused(), stored.failure(), stored.is_cancelling()};
 }
 
 tl::expected<void, refusal> simulation::cancel(const std::string& address) {
   checked_workflow(address);
   google::protobuf::Empty reply;
   return exchange(number_of<WorkflowCancel>, addressed_to<WorkflowCancel>(address), reply);
+}
+
+tl::expected<void, refusal> simulation::rerun(const std::string& address, uint32_t step,
+                                              bool despite_compensations) {
+  checked_workflow(address);
+  auto order = addressed_to<WorkflowRerun>(address);
+  order.set_step(step);
+  order.set_despite_compensations(despite_compensations);
+  google::protobuf::Empty reply;
+  return exchange(number_of<WorkflowRerun>, order, reply);
 }
 
 void simulation::unload() {

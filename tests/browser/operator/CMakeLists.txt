@@ -7,6 +7,7 @@ touchline_browser_test(page_test page_test.mjs LABELS cluster)
 touchline_browser_test(sandbox_page_test sandbox_page_test.mjs LABELS cluster)
 touchline_browser_test(top_page_test top_page_test.mjs NEEDS bank LABELS cluster)
 touchline_browser_test(upgrade_page_test upgrade_test.mjs LABELS cluster)
+touchline_browser_test(workflows_page_test workflows_test.mjs NEEDS faulty_trips LABELS cluster)
 touchline_browser_test(zones_page_test zones_page_test.mjs LABELS cluster)
 # The stored cluster has fixed ports, and other tests start it too.
 set_tests_properties(upgrade_page_test PROPERTIES RESOURCE_LOCK stored_cluster_ports)

@@ -68,3 +68,16 @@ test('the calls of a paused effect are listed in pages until it is resumed', asy
   await page.waitForSelector('main :text("No pending calls")');
   assert.deepEqual(browser.watched.complaints, []);
 });
+
+test('every action is in the audit log, without the reason', async () => {
+  const entries = JSON.parse(await shop.shell('history audit/cluster', 'json')).map(x => x.facts?.[0].acted);
+  assert.deepEqual(
+    entries.filter(x => x?.what.startsWith('POST')).map(x => `${x.who} ${x.what} ${x.result}`),
+    [
+      'olga POST /v1/cluster/effects/retry id=order/a#1 ok',
+      'olga POST /v1/cluster/effects/fail kind=order key=b call=1 ok',
+      'olga POST /v1/cluster/effects/pause effect=shop.pay ok',
+      'olga POST /v1/cluster/effects/resume effect=shop.pay ok'
+    ]
+  );
+});

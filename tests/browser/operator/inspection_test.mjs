@@ -56,7 +56,7 @@ test('a workflow is listed with its steps until it ends', async () => {
   await shop.succeed('POST', '/v1/orders/o30/shipment', {});
   await shop.untilStage('o30', 'shipped');
   await press('Refresh');
-  await see('The workflow has ended.');
+  await see(/Stage: completed.*3\. Call shop\.notify done/u);
   await follow('Workflows');
   await see('20 open workflows');
   await follow('Views');

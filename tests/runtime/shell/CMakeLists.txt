@@ -16,3 +16,5 @@ touchline_tests(shell_program_tests
 # An application other than the league, which needs a process of its own.
 touchline_catalogue(typed_messages typed.proto)
 touchline_test(shell_any_application_test SOURCES any_application_test.cpp LINKS typed_messages touchline_shell)
+
+add_subdirectory(trips)

@@ -71,6 +71,14 @@ BOOST_AUTO_TEST_CASE(the_second_word_of_a_command_and_its_options_are_completed)
              boost::test_tools::per_element());
 }
 
+BOOST_AUTO_TEST_CASE(a_command_offers_the_stages_that_it_accepts) {
+  BOOST_TEST(texts("rerun --stage ") == (list{"cancelled", "failed"}),
+             boost::test_tools::per_element());
+  BOOST_TEST(texts("cancel --stage ca") == (list{"cancelling"}), boost::test_tools::per_element());
+  BOOST_TEST(texts("workflows --stage ca") == (list{"cancelled", "cancelling"}),
+             boost::test_tools::per_element());
+}
+
 BOOST_AUTO_TEST_CASE(names_come_from_the_cluster) {
   BOOST_TEST(texts("inspect team/en/a") == (list{"team/en/arsenal-fc"}),
              boost::test_tools::per_element());
