@@ -1,5 +1,5 @@
 // Follows docs/developer/actors.md: its files are those of examples/counter, and its commands run as they are printed.
-// Then adds the workflow of docs/developer/workflows.md to that counter.
+// Then adds the workflows of docs/developer/workflows.md to that counter.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -20,6 +20,16 @@ test('the guide prints the files of the counter, which has at most 30 lines of C
   for (const file of readdirSync(example))
     assert.ok(guide.includes(readFileSync(path.join(example, file), 'utf8')), `${file} differs from the guide`);
   assert.ok(readFileSync(path.join(example, 'main.cpp'), 'utf8').trimEnd().split('\n').length <= 30);
+});
+
+test('the parcel service has at most 270 lines of schema and code', () => {
+  const folder = path.join(source, 'examples/parcels');
+  const lines = readdirSync(folder)
+    .filter(x => /\.(proto|[ch]pp)$/u.test(x) && !/_test\.cpp$|^ledger\.hpp$/u.test(x))
+    .flatMap(x => readFileSync(path.join(folder, x), 'utf8').split('\n'))
+    .filter(x => !/^\s*(\/\/.*)?$/u.test(x));
+  assert.ok(lines.length <= 270, `It has ${lines.length}, without blank lines and comments.`);
+  assert.deepEqual(lines.filter(x => x.length > 100), []);
 });
 
 test('the commands of the guide lead from an empty folder to a restored cluster', { skip }, async t => {
@@ -67,24 +77,39 @@ test('the commands of the guide lead from an empty folder to a restored cluster'
   const misspelt = read.map(word => word.replace('counter.get', 'counter.gte'));
   assert.match(attempt('build/counter', misspelt, options).text, /Did you mean counter\.get\?/);
 
-  await t.test('the first workflow survives a restart, runs its effect and compensates', async () => {
-    const [messages, includes, code, build, pledge, confirm, expire] = blocksOf(workflowGuide).map(x => x.content);
-    const run = commands => succeed('bash', ['-ec', commands], options);
-    counter.write('counter.proto', counter.read('counter.proto') + messages);
-    counter.write('main.cpp', includes + counter.read('main.cpp'));
-    counter.edit('main.cpp', /^int main.*/ms, code);
-    await stop();
-    run(build);
-    await start();
-    assert.equal(JSON.parse(run(pledge)).value, '5');
+  const zero = ['send', 'counter.add', 'name=unused', 'amount=0', '--id', 'zero', '--config', 'counter.conf'];
+  assert.deepEqual(JSON.parse(succeed('build/counter', zero, options)), { value: '0' });
 
+  const [messages, code, build, pledge, confirm, rerun, appeal] = blocksOf(workflowGuide).map(x => x.content.trim());
+  const run = commands => succeed('bash', ['-ec', commands], options);
+  counter.write('counter.proto', counter.read('counter.proto') + messages);
+  counter.edit('main.cpp', /^int main.*/msu, code);
+  await stop();
+  run(build);
+  await start();
+
+  await t.test('a workflow survives a restart, fails, and is run again from its failed step', async () => {
+    assert.match(JSON.parse(run(pledge)).receipt, /^[\da-f-]{36}$/u);
     await stop();
     await start();
-    assert.deepEqual(run(confirm).match(/^Thank you.*/gm), ['Thank you for pledge/p1']);
+    const [signal, list, inspect] = confirm.split('\n');
+    run(signal);
+    await eventually(() => run(list).includes('pledge/p1'), 'the workflow has failed');
+    assert.match(run(inspect), /Cannot write to the folder notes/u);
 
-    const [secondPledge, wait, readFund] = expire.trim().split('\n');
-    assert.equal(JSON.parse(run(secondPledge)).value, '25');
-    run(wait);
-    await eventually(() => JSON.parse(run(readFund)).value === '5', 'the expired pledge is subtracted');
+    const [fix, again, readNotes] = rerun.split('\n');
+    run(fix);
+    run(again);
+    await eventually(() => attempt('bash', ['-c', readNotes], options).out, 'the note is written');
+    assert.equal(run(readNotes), 'Thank you for pledge/p1\n');
+  });
+
+  await t.test('a cancellation reaches the children, which compensate', async () => {
+    const [begin, cancel, readPledge, readFund] = appeal.split('\n');
+    run(begin);
+    await eventually(() => JSON.parse(run(readFund)).value === '25', 'the children add their pledges');
+    run(cancel);
+    assert.match(JSON.parse(run(readPledge)).problem, /cancelled/u);
+    assert.equal(JSON.parse(run(readFund)).value, '5');
   });
 });
