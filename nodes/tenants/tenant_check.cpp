@@ -74,8 +74,8 @@ private:
       return done;
     if (source_ == file_source::anybody && !has_only_own_calls(rebuilt->calls()))
       return invalid_tenant_file(address
-                                 + " has a call that leads outside the file. Download it "
-                                   "again when that call has ended.");
+                                 + " has a call that is waiting or leads outside the file. "
+                                   "Download it again when that call has ended.");
     links_ += rebuilt->handled().size() + rebuilt->sent().size();
     handled_[address] = rebuilt->handled();
     sent_[address] = rebuilt->sent();
@@ -86,11 +86,14 @@ private:
     });
   }
 
-  /// An effect would run with this server's credentials, and a reply would reach another tenant.
+  /// An effect would run with this server's credentials, a waiting call would send a request that
+  /// has not been checked, and a reply or an invitation would reach another tenant.
   bool has_only_own_calls(const actors::call_table& calls) const {
-    return !calls.has_effects() && std::ranges::all_of(calls.deferred(), [this](const auto& x) {
-      return file_.covers(x.second.from());
-    });
+    const auto is_own = [this](const IncomingCall& x) { return file_.covers(x.from()); };
+    return !calls.has_effects()
+           && std::ranges::none_of(std::views::values(calls.open()), actors::has_waited)
+           && std::ranges::all_of(std::views::values(calls.deferred()), is_own)
+           && std::ranges::all_of(calls.waiting_list(), is_own);
   }
 
   tenant_outcome check_record(const std::string& address, const Record& record,
@@ -211,6 +214,10 @@ private:
     if (!body || to.size() > max_address_bytes || !is_addressed()
         || number == number_of<EntityDelete>)
       return invalid_tenant_file("An undelivered message to " + excerpt(to) + " is not valid.");
+    if (const auto* reply = dynamic_cast<const EntityReply*>(body.get());
+        reply && reply->has_overload() && source_ == file_source::anybody)
+      return invalid_tenant_file(excerpt(to) + " has a call that waits for an overloaded receiver. "
+                                 + "Download it again when that call has ended.");
     return check_references(to, *body);
   }
 
@@ -252,7 +259,8 @@ private:
     if (payload.body().empty())
       return {};
     const auto body = depth < max_payload_depth ? parse_payload(payload) : nullptr;
-    if (!body || payload.is_reply() != (field == "reply" || field == "status"))
+    const auto holds_reply = field == "reply" || field == "status" || field == "answer";
+    if (!body || payload.is_reply() != holds_reply)
       return invalid_tenant_file("A message stored by " + address + " is not valid.");
     return check_references(address, *body, depth + 1);
   }

@@ -1,5 +1,6 @@
 // The part of an entity's actor that makes calls, answers them and takes their results.
 #include "actors/runtime/calls/call_retries.hpp"
+#include "actors/runtime/calls/failed_by_operator.hpp"
 #include "actors/runtime/effects/effect_key.hpp"
 #include "actors/runtime/entities/command_check.hpp"
 #include "actors/runtime/entities/entity_actor.hpp"
@@ -28,6 +29,11 @@ bool opens_call(const outgoing_message& message) {
 std::string name_of_call(const OpenCall& call) {
   const auto* info = catalogue_data::find(call.request().number());
   return (info ? info->name : "an unknown message") + (is_effect(call) ? "" : " to " + call.to());
+}
+
+refusal unknown_outcome(const OpenCall& call, std::string_view what) {
+  return {DEADLINE_EXCEEDED, fmt::format("The call of {} {}. It may or may not have taken effect.",
+                                         name_of_call(call), what)};
 }
 
 outgoing_message outgoing_reply(const IncomingCall& call, refusal outcome, std::string reply) {
@@ -87,21 +93,19 @@ bool entity_actor::find_call(const header& head, uint32_t number,
     find_caller(head, number);
   if (number == number_of<EntityReply>)
     return find_result(head, dynamic_cast<const EntityReply&>(body));
-  const auto end_with = [this](const OpenCall& call, ErrorCode code, const std::string& what) {
-    const refusal why{code, fmt::format("The call of {} {}", name_of_call(call), what)};
+  const auto end_with = [this](const OpenCall& call, const refusal& why) {
     take_result(call, reply_message(address_, call.id(), {call.request().number(), {}, why}));
   };
   if (number == number_of<EffectsFail>) {
     const auto& order = dynamic_cast<const EffectsFail&>(body);
     if (const auto* call = calls_.find(order.call()))
-      end_with(*call, CONFLICT,
-               "was ended by an operator" + (order.reason().empty() ? "." : ": " + order.reason()));
+      end_with(*call, failed_by_operator(name_of_call(*call), order.reason()));
   } else if (number == number_of<WorkflowAbandon>) {
     if (const auto* call = find_abandoned(head, body))
-      end_with(*call, DEADLINE_EXCEEDED, "was abandoned. It may or may not have taken effect.");
+      end_with(*call, unknown_outcome(*call, "was abandoned"));
   } else if (fired_ && !is_wait_step(number, body)) {
     if (const auto* call = calls_.find(call_of_timer(*fired_)))
-      end_with(*call, DEADLINE_EXCEEDED, "timed out. It may or may not have taken effect.");
+      end_with(*call, unknown_outcome(*call, "timed out"));
   }
   return true;
 }

@@ -174,6 +174,11 @@ void workflow_run::complete() {
 }
 
 void workflow_run::begin_compensation(const refusal& why) {
+  // Such a rerun would only repeat the compensations.
+  if (keeps_earlier_step(steps_))
+    error_ = fmt::format("Fix its code or choose an earlier step, because it would fail again "
+                         "before step {}: {}",
+                         steps_ + 1, why.text.text());
   stage_ = WorkflowTurn::COMPENSATING;
   cancel_children();
   if (on_failure_)
@@ -217,8 +222,6 @@ void workflow_run::continue_compensation() {
     return;
   has_wound_down_ = true;
   if (!compensations_.empty()) {
-    if (keeps_earlier_step(steps_ + 1))
-      error_ = fmt::format("Step {} is a compensation. Choose an earlier step.", steps_ + 1);
     auto next = compensations_.back();
     next.result = std::make_shared<step_result::element_type>();
     make_call(std::move(next));

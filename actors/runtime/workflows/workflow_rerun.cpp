@@ -1,5 +1,6 @@
 #include "actors/runtime/workflows/workflow_rerun.hpp"
 
+#include "actors/runtime/calls/failed_by_operator.hpp"
 #include "actors/runtime/workflows/workflow_events.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/payload.hpp"
@@ -47,7 +48,8 @@ void renew_keys(std::span<const WorkflowTurn> journal, bool has_compensated, Wor
   if (has_compensated)
     return run.set_keys(run.number());
   for (const auto& turn : journal)
-    if (const auto code = turn.input().outcome().code(); code != OK && code != DEADLINE_EXCEEDED)
+    if (const auto why = to_result(turn.input().outcome()).outcome;
+        why.code != OK && why.code != DEADLINE_EXCEEDED && !is_failed_by_operator(why))
       renewed[turn.input().step()] = run.number();
   for (const auto& [step, number] : renewed) {
     auto& renewal = *run.add_renewals();

@@ -33,13 +33,20 @@ inline constexpr bool outlives_wait
 template <class... Parameters>
 concept has_checked_parameter = (checks_parameters<std::remove_cvref_t<Parameters>> || ...);
 
+/// A function, so that it is instantiated later than the traits, when a lambda's class is complete.
+template <class... Parameters>
+void check_parameters() {
+  static_assert((outlives_wait<Parameters> && ...),
+                "A workflow's coroutine outlives its call, so a reference, string_view, span, "
+                "lambda capture or `this` would dangle. Pass everything except `w` by value.");
+}
+
 } // namespace touchline::detail
 
 template <class T, class... Parameters>
   requires touchline::detail::has_checked_parameter<Parameters...>
 struct std::coroutine_traits<touchline::task<T>, Parameters...> {
-  static_assert((touchline::detail::outlives_wait<Parameters> && ...),
-                "A workflow's coroutine outlives its call, so a reference, string_view, span, "
-                "lambda capture or `this` would dangle. Pass everything except `w` by value.");
+  using checked
+    = std::integral_constant<void (*)(), &touchline::detail::check_parameters<Parameters...>>;
   using promise_type = typename touchline::task<T>::promise_type;
 };

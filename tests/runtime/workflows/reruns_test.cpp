@@ -76,7 +76,8 @@ BOOST_AUTO_TEST_CASE(a_rerun_that_fails_can_be_run_again_from_another_step) {
 BOOST_AUTO_TEST_CASE(steps_that_were_compensated_are_only_kept_on_request) {
   world x;
   fail_delivery(x, "deliver-with-undo");
-  BOOST_TEST(refusal_of(x.rerun("job/j", 7, true)).contains("Step 6 is a compensation"));
+  for (const auto step : {6U, 7U})
+    BOOST_TEST(refusal_of(x.rerun("job/j", step, true)).contains("fail again before step 6: No."));
   fix(x);
   BOOST_TEST(
     refusal_of(x.rerun("job/j", 5)).contains("Its compensations (outside.act) may have undone"));
