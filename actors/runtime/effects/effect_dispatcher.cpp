@@ -72,6 +72,20 @@ void effect_dispatcher::change_executor(std::shared_ptr<effect_executor> executo
   advance();
 }
 
+/// A report can have thousands of calls, so a full turn of them would hold up the node for seconds.
+caf::resumable::resume_result effect_dispatcher::resume(caf::execution_unit* unit,
+                                                        size_t max_messages) {
+  constexpr size_t messages_per_step = 4;
+  constexpr size_t max_calls_per_turn = 8'192;
+  for (calls_in_turn_ = 0;;) {
+    const auto step = std::min(messages_per_step, max_messages);
+    max_messages -= step;
+    if (const auto result = event_based_actor::resume(unit, step);
+        result != resume_later || max_messages == 0 || calls_in_turn_ >= max_calls_per_turn)
+      return result;
+  }
+}
+
 void effect_dispatcher::on_exit() {
   for (auto& [number, queue] : queues_)
     queue.forget_all();
@@ -87,6 +101,7 @@ void effect_dispatcher::take_changes(const effects_committed& report) {
         .try_emplace(report.partition.address(), around_.node->routes->index_of(report.caller))
         .second)
     monitor(report.partition);
+  calls_in_turn_ += report.changes->opened.size();
   for (const auto& call : report.changes->opened)
     if (!queues_.contains(call.request().number()))
       spdlog::error("call {} of {} waits for the effect with the number {}, which this program "

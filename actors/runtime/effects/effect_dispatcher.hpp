@@ -28,6 +28,7 @@ public:
 
   caf::behavior make_behavior() override;
   void on_exit() override;
+  resume_result resume(caf::execution_unit* unit, size_t max_messages) override;
 
   const char* name() const override { return "touchline.effects"; }
 
@@ -65,6 +66,7 @@ private:
   bool is_ticking_ = false;
   /// When the next extra tick comes, by the steady clock.
   int64_t extra_tick_ms_ = 0;
+  size_t calls_in_turn_ = 0;
   size_t surveys_ = 0;
 };
 

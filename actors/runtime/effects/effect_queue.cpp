@@ -126,7 +126,7 @@ void effect_queue::add_call(const effects_committed& report, uint32_t index, con
   if (x.now != phase::idle)
     return;
   // A clock that was ahead must not keep the call at the back.
-  x.called_ms = std::min(call.flow().time_ms(), around_.node->time->now_ms());
+  x.called = {std::min(call.flow().time_ms(), around_.node->time->now_ms()), ++last_number_};
   const auto& options = effect_.options;
   // Only a new call is certain not to have run.
   if (!report.changes->is_complete && size_ - recording_.size() > options.max_pending) {
@@ -226,10 +226,12 @@ void effect_queue::count(const pending& x, int change) {
 }
 
 void effect_queue::enter(pending& x, phase next, int64_t at_ms) {
+  std::pair place{at_ms, ++last_number_};
   if (rate_ && next == phase::waiting && at_ms <= now_ms()) {
     next = phase::throttled;
-    at_ms = x.number != 0 && x.attempts < max_attempts_in_place ? x.called_ms
-                                                                : around_.node->time->now_ms();
+    place = x.number != 0 && x.attempts < max_attempts_in_place
+              ? x.called
+              : std::pair{around_.node->time->now_ms(), last_number_};
   }
   const std::array<timeline*, 6> lines{&idle_, nullptr, &waiting_, nullptr, nullptr, &recording_};
   if (auto* line = lines.at(static_cast<size_t>(x.now)))
@@ -241,7 +243,7 @@ void effect_queue::enter(pending& x, phase next, int64_t at_ms) {
   count(x, -1);
   x.now = next;
   count(x, 1);
-  x.place = {at_ms, ++last_number_};
+  x.place = place;
   if (auto* line = lines.at(static_cast<size_t>(next)))
     line->emplace(x.place, &x);
   if (rate_ && next == phase::throttled) {

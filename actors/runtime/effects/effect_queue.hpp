@@ -35,7 +35,8 @@ struct pending_effect {
   uint32_t attempts = 0;
   /// The OpenCall, serialised because that takes less than half the memory.
   std::string call;
-  int64_t called_ms = 0;
+  /// Its first place in the queue of a rate.
+  rate_queue::place called;
   uint64_t rate_key = 0;
   std::unique_ptr<standing_effect> standing;
   phase now = phase::idle;

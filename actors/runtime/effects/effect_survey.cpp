@@ -15,7 +15,7 @@ namespace {
 
 constexpr int64_t survey_timeout_ms = 3'000;
 constexpr uint32_t default_listed_calls = 100;
-constexpr uint32_t max_listed_calls = 1'000;
+constexpr uint32_t max_calls_per_page = 1'000;
 
 /// A retry is answered with the first page.
 EffectsList page_of(const caf::message& question) {
@@ -26,7 +26,7 @@ EffectsList page_of(const caf::message& question) {
   else if (body)
     page.CopyFrom(*body);
   page.set_limit(page.limit() == 0 ? default_listed_calls
-                                   : std::min(page.limit(), max_listed_calls));
+                                   : std::min(page.limit(), max_calls_per_page));
   return page;
 }
 

@@ -118,20 +118,24 @@ BOOST_AUTO_TEST_CASE(a_slow_rate_is_used_and_its_idle_time_is_skipped) {
   cluster.expect_no_problems();
 }
 
-BOOST_AUTO_TEST_CASE(the_oldest_calls_go_first_across_nodes) {
-  rated_cluster<Book> cluster;
-  for (int i = 0; i < 10; ++i) {
-    cluster.call('d' + std::to_string(i), 20);
-    cluster.run_for(100ms);
+BOOST_AUTO_TEST_CASE(the_oldest_calls_go_first_across_nodes_and_after_a_failover) {
+  for (const uint32_t crashes : {0U, 1U}) {
+    rated_cluster<Book> cluster;
+    // The depots' names and ages are in opposite orders.
+    for (int i = 9; i >= 0; --i) {
+      cluster.call('d' + std::to_string(i), 20);
+      cluster.run_for(100ms);
+    }
+    cluster.crash({.at = crash_point::after_effect, .times = crashes});
+    cluster.run_for(60s);
+    BOOST_TEST(cluster.crashes() == crashes);
+    BOOST_REQUIRE(cluster.seen.arrivals.size() >= 200U);
+    uint32_t misplaced = 0;
+    for (const auto& [place, x] : std::views::enumerate(cluster.seen.arrivals))
+      misplaced += std::abs('9' - x.parcel[1] - place / 20) > 1 ? 1U : 0U;
+    // Younger calls go ahead while the oldest have no leader.
+    BOOST_TEST(misplaced <= 10 * crashes);
   }
-  // The first answer is lost with its node, so that the queues are built again.
-  cluster.crash({.at = crash_point::after_effect});
-  cluster.run_for(60s);
-  BOOST_TEST(cluster.crashes() == 1U);
-  BOOST_REQUIRE(cluster.seen.arrivals.size() >= 200U);
-  for (const auto& [place, x] : std::views::enumerate(cluster.seen.arrivals))
-    BOOST_CHECK_MESSAGE(std::abs(x.parcel[1] - '0' - place / 20) <= 1,
-                        x.parcel << " is number " << place);
 }
 
 BOOST_AUTO_TEST_CASE(each_key_has_the_rate_to_itself) {

@@ -10,6 +10,8 @@
 #include "nodes/simulation/simulated_cluster.hpp"
 #include "tests/runtime/effects/rates_application.hpp"
 
+#include <spdlog/spdlog.h>
+
 namespace {
 
 using namespace std::chrono_literals;
@@ -19,6 +21,7 @@ using simulated::millisecond;
 using simulated::second;
 
 simulated::cluster_options options_with(uint64_t seed, uint32_t nodes) {
+  spdlog::set_level(spdlog::level::off);
   BOOST_REQUIRE(!nodes::install(rates_application()));
   simulated::cluster_options out;
   out.seed = seed;

@@ -46,9 +46,9 @@ describe('rates of effects', { concurrency: 2 }, () => {
     assert.match(list, /order\/o\d+#1 +shop.notify +waiting for rate/);
     assert.match(list, /Waiting for the rate of shop.notify: \d+ calls\./);
 
-    const { leader } = JSON.parse(await shop.shell('inspect effect-rate/1004', 'json'));
     await untilNotified(shop, 12);
-    shop.kill(Number(leader));
+    const { node } = JSON.parse(await shop.shell('history effect-rate/1004', 'json')).at(-1);
+    shop.kill(Number(/\d+$/.exec(node)[0]));
     await untilNotified(shop, 60);
     checkRate(times);
   });
