@@ -43,6 +43,7 @@ task<> ship_parcel(workflow_for<Ship>& w, Ship ship) {
   if (w.since(2))
     co_await w.require(make<Screen>({.parcel = ship.parcel()}));
 #endif
+  const auto timeout = ship.scan_seconds() != 0 ? ship.scan_seconds() * 1s : 72h;
   for (const std::string courier : {"hare", "tortoise"}) {
     // The release is added first, because a cancellation can abandon a booking that has been made.
     const auto release = w.compensate(make<CourierRequest>({ship.parcel(), courier, true}));
@@ -54,7 +55,7 @@ task<> ship_parcel(workflow_for<Ship>& w, Ship ship) {
     w.status().set_stage(Parcel::BOOKED);
     w.status().set_courier(courier);
     w.status().set_booking(booked->booking());
-    if (auto scan = co_await w.signal<Scan>(ship.scan_seconds() ? ship.scan_seconds() * 1s : 72h)) {
+    if (const auto scan = co_await w.signal<Scan>(timeout)) {
       w.commit();
       w.status().set_stage(Parcel::SCANNED);
       scan.answer();
@@ -104,14 +105,13 @@ template <class Effect>
 result_of_call<Effect> post(const char* path, const Effect& call, const effect_attempt& attempt) {
   const auto key = "Idempotency-Key: " + attempt.idempotency_key;
   const std::shared_ptr<CURL> curl{curl_easy_init(), curl_easy_cleanup};
-  const std::shared_ptr<curl_slist> headers{curl_slist_append({}, key.c_str()),
-                                            curl_slist_free_all};
+  const std::shared_ptr<curl_slist> header{curl_slist_append({}, key.c_str()), curl_slist_free_all};
   std::string body, response;
-  if (!curl || !headers || !google::protobuf::util::MessageToJsonString(call, &body).ok())
+  if (!curl || !header || !google::protobuf::util::MessageToJsonString(call, &body).ok())
     return try_again("The request could not be prepared.");
   curl_easy_setopt(curl.get(), CURLOPT_URL, (attempt.setting("services-url") + path).c_str());
   curl_easy_setopt(curl.get(), CURLOPT_NOPROXY, "127.0.0.1");
-  curl_easy_setopt(curl.get(), CURLOPT_HTTPHEADER, headers.get());
+  curl_easy_setopt(curl.get(), CURLOPT_HTTPHEADER, header.get());
   curl_easy_setopt(curl.get(), CURLOPT_POSTFIELDS, body.c_str());
   curl_easy_setopt(curl.get(), CURLOPT_WRITEFUNCTION, collect);
   curl_easy_setopt(curl.get(), CURLOPT_WRITEDATA, &response);

@@ -1,5 +1,5 @@
-// GCC 12 runs both branches of `co_await (a ? b : c)`. The supported compilers must get that right, and every way of
-// building an application must refuse GCC 12.
+// GCC 12 runs both branches of `co_await (a ? b : c)`, so every way of building an application must refuse it. GCC 16
+// only does so for steps that are nested in a branch, as docs/developer/workflows.md warns.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
@@ -23,13 +23,21 @@ describe('a workflow that awaits conditional expressions', { skip }, () => {
   after(() => installed?.remove());
 
   for (const compiler of [cached('CMAKE_CXX_COMPILER'), 'clang++-22'])
-    test(`takes only one branch with ${compiler}`, needs(compiler), () => {
+    test(`takes the documented branches with ${compiler}`, needs(compiler), () => {
       const project = copy(path.basename(compiler));
       project.configure(...options(compiler));
       project.compile();
-      const run = speed => succeed(path.join(project.build, 'conditionals'), [speed]).trim().split('\n').join(', ');
-      assert.equal(run('express'), 'books hare, books swift, books jet, builds hare, builds swift');
-      assert.equal(run('slow'), 'books tortoise, books snail, books barge, builds snail, builds tortoise');
+      const isGcc = !succeed(compiler, ['--version']).includes('clang');
+      const expected = { express: 'hare swift jet van', slow: 'tortoise snail barge cart' };
+      for (const [speed, couriers] of Object.entries(expected)) {
+        const booked = succeed(path.join(project.build, 'conditionals'), [speed]).trim().split('\n');
+        assert.equal(booked.slice(0, 4).join(' '), couriers);
+        assert.deepEqual(
+          booked.slice(4).sort(),
+          isGcc ? ['nested-express', 'nested-slow'] : [`nested-${speed}`],
+          'The warning about nested steps in docs/developer/workflows.md is out of date.'
+        );
+      }
     });
 
   function assertRefused({ status, text }) {
