@@ -1,6 +1,7 @@
 // An application's data from Touchline 0.4.0, with open workflows, under a build with this release.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import path from 'node:path';
 import { json } from 'node:stream/consumers';
@@ -8,7 +9,7 @@ import { after, before, describe, test } from 'node:test';
 import { eventually, RealCluster } from '../../support/cluster/real_cluster.mjs';
 import { unpack } from '../../support/league/stored_files.mjs';
 import { Installed } from '../packaging/installed.mjs';
-import { attempt, Project, skip, source, useCompilerCache, useFastLinker } from './project.mjs';
+import { attempt, Project, skip, source, succeed, useCompilerCache, useFastLinker } from './project.mjs';
 
 /** What the application's next version declares, by the value of the variable RELEASE. */
 const releases = {
@@ -94,5 +95,28 @@ describe('the parcel service of Touchline 0.4.0', { skip }, () => {
       await run('upgrade finish');
       assert.doesNotMatch(await run('nodes'), /not enabled yet/u);
       await useEverything('p2', 'after');
+
+      const stored = Array.from({ length: 12 }, (_, i) => `p${i + 1}`);
+      for (const parcel of stored.slice(2)) await run(`send parcel.scan parcel=${parcel} --id scan-${parcel}`);
+      for (const parcel of stored) assert.equal(await stageOf(parcel), 'SCANNED');
+      const open = async () => (await run('shell -c workflows')).match(/parcel\/\w+/gu).sort().join(' ');
+      await eventually(async () => (await open()) === 'parcel/after parcel/during', 'the twelve workflows finish');
     });
+
+  test('has the same messages and routes as examples/parcels, apart from its gate', () => {
+    const example = new Project('parcels', path.join(installed.folder, 'example'));
+    example.configure('-GNinja', `-DCMAKE_PREFIX_PATH=${installed.prefix}`);
+    example.compile('parcels');
+    const describeApi = ({ build }) => {
+      const header = readFileSync(path.join(build, 'parcels_messages.generated/parcels.hpp'), 'utf8');
+      const numbers = [...header.matchAll(/parcels::(\w+)> \{[^}]*?number = (\d+)/gu)].map(x => `${x[1]} ${x[2]}`);
+      const rows = succeed(path.join(build, 'parcels'), ['catalogue'], { env: { ...process.env, RELEASE: 'rebuilt' } })
+        .replace(', reply_at_end (bool)', '')
+        .match(/^\| `(parcel|order|depot|billing|courier|payment)\..*/gmu);
+      return [...numbers.filter(x => !x.startsWith('AskCourier')), ...rows].sort();
+    };
+    const released = describeApi({ build: path.dirname(program) });
+    assert.ok(released.includes('Ship 1000') && released.some(x => x.includes('PUT /v1/parcels/{parcel}')));
+    assert.deepEqual(describeApi(example), released);
+  });
 });
