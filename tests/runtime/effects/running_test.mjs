@@ -54,7 +54,8 @@ async function retries(shop) {
   await shop.succeed('GET', '/v1/cluster/effects', undefined, { 'touchline-consistency': 'replica' });
 
   const { state, steps } = JSON.parse(await shop.shell(`flow ${flow}`, 'json'));
-  assert.deepEqual([state, steps[1].from, steps[1].caused_by], ['completed', 'effect', 1]);
+  // The order still waits for its shipment.
+  assert.deepEqual([state, steps[1].from, steps[1].caused_by], ['running', 'effect', 1]);
   assert.match(await shop.shell('history order/a'), /#1 shop.pay\n.*entity.reply +runtime .*#1 ended: ok/);
 }
 
