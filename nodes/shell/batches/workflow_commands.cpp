@@ -368,8 +368,8 @@ command rerun_command() {
     "Run a failed or cancelled workflow again, or all that match",
     "Fix the cause first. A workflow runs again from its start, or from a step that `inspect`\n"
     "lists. It repeats its calls and effects, and gets its signals again. An effect keeps its\n"
-    "default idempotency key, unless a compensation has run or it was refused, which includes\n"
-    "`effects fail`. Compensations are not undone, so after any of them a later step needs\n"
+    "default idempotency key, unless a compensation has run or the service refused it.\n"
+    "Compensations are not undone, so after any of them a later step needs\n"
     "--despite-compensations. With a pattern or a filter, the command first shows the matches,\n"
     "which are failed workflows unless you add --stage cancelled. Their age counts from their\n"
     "end. It asks for confirmation. In a script, add --yes.",
