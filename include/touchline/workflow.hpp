@@ -225,19 +225,31 @@ public:
   template <std::derived_from<google::protobuf::Message> Message>
   task<reply_of<Message>> require(Message message,
                                   std::optional<std::chrono::milliseconds> timeout = {}) {
-    return require(this->call(std::move(message), timeout));
+    return value_of(this->call(std::move(message), timeout));
   }
 
   /// The same for a call that has begun, a child, or a coroutine of your own.
   template <class T>
-  task<T> require(task<tl::expected<T, refusal>> step) {
-    auto result = co_await step;
-    if (!result) {
-      this->fail(std::move(result.error()));
-      co_await detail::endless_task();
-    }
-    if constexpr (!std::is_void_v<T>)
-      co_return std::move(*result);
+  task<T> require(const task<tl::expected<T, refusal>>& step) {
+    return value_of(step);
+  }
+
+  template <class T, class Site = decltype([] {})>
+  auto require(task<tl::expected<T, refusal>>&& step) {
+    return detail::from_temporaries<Site>(value_of(std::move(step)));
+  }
+
+  /// These are `workflow::all` and `workflow::any`, for tasks that are made in the same expression.
+  template <class... Tasks, class Site = decltype([] {})>
+    requires detail::has_temporary<Tasks...>
+  auto all(Tasks&&... tasks) {
+    return detail::from_temporaries<Site>(all(std::as_const(tasks)...));
+  }
+
+  template <class... Tasks, class Site = decltype([] {})>
+    requires detail::has_temporary<Tasks...>
+  auto any(Tasks&&... tasks) {
+    return detail::from_temporaries<Site>(any(std::as_const(tasks)...));
   }
 
   // -- children -----------------------------------------------------------------------------------
@@ -260,12 +272,14 @@ public:
 
   template <class Message>
   auto all(const std::vector<child_workflow<Message>>& children) {
-    return all(std::vector<task<result_of_call<Message>>>(children.begin(), children.end()));
+    return workflow<Status>::all(
+      std::vector<task<result_of_call<Message>>>(children.begin(), children.end()));
   }
 
   template <class Message>
   auto any(const std::vector<child_workflow<Message>>& children) {
-    return any(std::vector<task<result_of_call<Message>>>(children.begin(), children.end()));
+    return workflow<Status>::any(
+      std::vector<task<result_of_call<Message>>>(children.begin(), children.end()));
   }
 
   // -- answering and ending -----------------------------------------------------------------------
@@ -311,6 +325,18 @@ public:
     const auto first = static_cast<uint64_t>(low);
     return static_cast<Number>(
       first + detail::random_up_to(this->context(), static_cast<uint64_t>(high) - first));
+  }
+
+private:
+  template <class T>
+  task<T> value_of(task<tl::expected<T, refusal>> step) {
+    auto result = co_await step;
+    if (!result) {
+      this->fail(std::move(result.error()));
+      co_await detail::endless_task();
+    }
+    if constexpr (!std::is_void_v<T>)
+      co_return std::move(*result);
   }
 };
 

@@ -8,6 +8,7 @@
 #include <optional>
 #include <stdexcept>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <variant>
 
@@ -22,6 +23,24 @@ task<result_of_call<Message>> task_of_call(actors::step_result call) {
     return result ? std::optional{result->template parsed<Message>()} : std::nullopt;
   });
 }
+
+/// A task that is made from temporary tasks. In a statement with `co_await`, GCC 16 evaluates the
+/// temporaries of both branches of `?:`, which would start the steps of both. Each call has its own
+/// `Site`, so such branches do not compile, and the error shows this name.
+template <class T, class Site>
+class use_if_instead_of_conditional_operator : public task<T> {
+public:
+  explicit use_if_instead_of_conditional_operator(const task<T>& made) : task<T>{made} {}
+  using task<T>::operator=;
+};
+
+template <class Site, class T>
+use_if_instead_of_conditional_operator<T, Site> from_temporaries(const task<T>& made) {
+  return use_if_instead_of_conditional_operator<T, Site>{made};
+}
+
+template <class... Arguments>
+concept has_temporary = (!std::is_lvalue_reference_v<Arguments> || ...);
 
 inline task<> endless_task() {
   return polled_task<void>([] { return std::optional<std::monostate>{}; });
