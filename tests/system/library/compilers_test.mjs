@@ -1,5 +1,5 @@
 // GCC 12 runs both branches of `co_await (a ? b : c)`, so every way of building an application must refuse it. GCC 16
-// only does so for steps that are nested in a branch, as docs/developer/workflows.md warns.
+// only does so for steps that are nested in a branch, as docs/reference/library.md describes.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
@@ -28,16 +28,18 @@ describe('a workflow that awaits conditional expressions', { skip }, () => {
       project.configure(...options(compiler));
       project.compile();
       const isGcc = !succeed(compiler, ['--version']).includes('clang');
-      const expected = { express: 'hare swift jet van', slow: 'tortoise snail barge cart' };
-      for (const [speed, couriers] of Object.entries(expected)) {
+      const expected = {
+        express: ['hare swift jet van', isGcc ? 'long-1 long-2 mixed-1 own-1 own-2' : 'long-1 mixed-1 own-1'],
+        slow: ['tortoise snail barge cart', isGcc ? 'long-1 long-2 mixed-1 mixed-2 own-1 own-2' : 'long-2 mixed-2 own-2']
+      };
+      for (const [speed, [safe, nested]] of Object.entries(expected)) {
         const booked = succeed(path.join(project.build, 'conditionals'), [speed]).trim().split('\n');
-        assert.equal(booked.slice(0, 4).join(' '), couriers);
-        assert.deepEqual(
-          booked.slice(4).sort(),
-          isGcc ? ['nested-express', 'nested-slow'] : [`nested-${speed}`],
-          'The warning about nested steps in docs/developer/workflows.md is out of date.'
-        );
+        assert.equal(booked.slice(0, 4).join(' '), safe);
+        assert.equal(booked.slice(4).sort().join(' '), nested, `${booked}: docs/reference/library.md is out of date.`);
       }
+      if (!isGcc) return;
+      const errors = project.tryToCompile('nested_in_both').text.match(/error: .*use_if_instead_of_conditional/gu);
+      assert.equal(errors?.length, 3);
     });
 
   function assertRefused({ status, text }) {
