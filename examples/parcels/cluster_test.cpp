@@ -9,7 +9,6 @@
 
 #include <functional>
 #include <iostream>
-#include <random>
 
 namespace {
 
@@ -75,7 +74,11 @@ public:
 private:
   using named_step = std::pair<std::string, std::function<void()>>;
 
-  uint32_t below(size_t limit) { return static_cast<uint32_t>(dice_() % limit); }
+  /// The seed's next choice, from a linear congruential generator.
+  uint32_t below(size_t limit) {
+    dice_ = (dice_ * 6'364'136'223'846'793'005U) + 1'442'695'040'888'963'407U;
+    return static_cast<uint32_t>((dice_ >> 33U) % limit);
+  }
 
   // -- the operator and the faults ----------------------------------------------------------------
 
@@ -274,7 +277,7 @@ private:
   }
 
   uint32_t nodes_;
-  std::mt19937_64 dice_;
+  uint64_t dice_;
   ledger services_;
   /// As "parcel/courier".
   std::set<std::string> bookings_to_release_;
