@@ -19,6 +19,7 @@ part upgrade-0.4.0 "$build && old=\$(tools/build-release 89018977) && tools/upgr
 part upgrade-0.4.0 "setup/build release league_cluster_trial_test && old=\$(tools/build-release 89018977) && TOUCHLINE_EARLIER_PROGRAM=\"\$old\" TOUCHLINE_TRIAL_SEEDS=20 build/tests/league_cluster_trial_test"
 part trials 'setup/build release league_cluster_trial_test && TOUCHLINE_TRIAL_SEEDS=50 build/tests/league_cluster_trial_test'
 part trials "setup/build release booking_cluster_test && build/booking_cluster_test build/booking build/booking_next_release 100 \$SRANDOM"
+part trials "setup/build release parcels_cluster_test && build/parcels_cluster_test build/parcels build/parcels_release2 1000 \$SRANDOM"
 part kubernetes "$build && tools/kubernetes-trial"
 part artefacts "$build && tools/release-trial hosts"
 part artefacts 'tools/release-trial bytes'
