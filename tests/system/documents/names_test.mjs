@@ -89,6 +89,8 @@ const isKnown = word =>
   others.has(word) ||
   isPlaceholder(word) ||
   names.has(metricOf(word)) ||
+  // Some gauges have the unit in their own name.
+  names.has(metricOf(`${word}_total`)) ||
   names.has(metricOf(`${word}_`));
 
 const isPath = word => [...folders, 'docs'].some(x => word.startsWith(`${x}/`));

@@ -13,7 +13,11 @@ const needs = program => ({ skip: spawnSync(program, ['--version']).status !== 0
 describe('a workflow that awaits conditional expressions', { skip }, () => {
   let installed;
   const copy = name => new Project(path.join(source, 'tests/data/conditionals'), path.join(installed.folder, name));
-  const options = compiler => ['-GNinja', `-DCMAKE_PREFIX_PATH=${installed.prefix}`, `-DCMAKE_CXX_COMPILER=${compiler}`];
+  const options = compiler => [
+    '-GNinja',
+    `-DCMAKE_PREFIX_PATH=${installed.prefix}`,
+    `-DCMAKE_CXX_COMPILER=${compiler}`
+  ];
 
   before(() => {
     installed = new Installed();
@@ -30,7 +34,10 @@ describe('a workflow that awaits conditional expressions', { skip }, () => {
       const isGcc = !succeed(compiler, ['--version']).includes('clang');
       const expected = {
         express: ['hare swift jet van', isGcc ? 'long-1 long-2 mixed-1 own-1 own-2' : 'long-1 mixed-1 own-1'],
-        slow: ['tortoise snail barge cart', isGcc ? 'long-1 long-2 mixed-1 mixed-2 own-1 own-2' : 'long-2 mixed-2 own-2']
+        slow: [
+          'tortoise snail barge cart',
+          isGcc ? 'long-1 long-2 mixed-1 mixed-2 own-1 own-2' : 'long-2 mixed-2 own-2'
+        ]
       };
       for (const [speed, [safe, nested]] of Object.entries(expected)) {
         const booked = succeed(path.join(project.build, 'conditionals'), [speed]).trim().split('\n');

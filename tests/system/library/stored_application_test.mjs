@@ -99,7 +99,11 @@ describe('the parcel service of Touchline 0.4.0', { skip }, () => {
       const stored = Array.from({ length: 12 }, (_, i) => `p${i + 1}`);
       for (const parcel of stored.slice(2)) await run(`send parcel.scan parcel=${parcel} --id scan-${parcel}`);
       for (const parcel of stored) assert.equal(await stageOf(parcel), 'SCANNED');
-      const open = async () => (await run('shell -c workflows')).match(/parcel\/\w+/gu).sort().join(' ');
+      const open = async () =>
+        (await run('shell -c workflows'))
+          .match(/parcel\/\w+/gu)
+          .sort()
+          .join(' ');
       await eventually(async () => (await open()) === 'parcel/after parcel/during', 'the twelve workflows finish');
     });
 
