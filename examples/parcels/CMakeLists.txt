@@ -24,7 +24,13 @@ add_test(NAME parcels_simulation_test COMMAND parcels_simulation_test)
 touchline_catalogue(parcels_release2_messages parcels.proto release2/customs.proto)
 add_executable(parcels_release2 application.cpp main.cpp)
 target_compile_definitions(parcels_release2 PRIVATE RELEASE_2)
-target_include_directories(parcels_release2 PRIVATE release2)
+# Its catalogue gets the name of the first, so that one project can build both.
+file(CONFIGURE OUTPUT release2/parcels_messages.hpp CONTENT [[
+#pragma once
+#include "parcels_release2_messages.hpp"
+inline touchline::message_catalogue parcels_messages() { return parcels_release2_messages(); }
+]])
+target_include_directories(parcels_release2 PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/release2)
 target_link_libraries(parcels_release2 PRIVATE parcels_release2_messages CURL::libcurl)
 
 add_executable(parcels_cluster_test cluster_test.cpp)

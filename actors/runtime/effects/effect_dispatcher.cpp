@@ -62,7 +62,7 @@ caf::behavior effect_dispatcher::make_behavior() {
 }
 
 /// The test kit sends its executor again after it has skipped time.
-void effect_dispatcher::change_executor(std::shared_ptr<effect_executor> executor) {
+void effect_dispatcher::change_executor(const std::shared_ptr<effect_executor>& executor) {
   if (std::exchange(around_.executor, executor) != executor) {
     for (auto& [number, queue] : queues_)
       queue.change_executor();

@@ -36,7 +36,7 @@ private:
   struct survey;
 
   void take_changes(const effects_committed& report);
-  void change_executor(std::shared_ptr<effect_executor> executor);
+  void change_executor(const std::shared_ptr<effect_executor>& executor);
   void tick();
   /// Starts what can start. Every message ends with it.
   void advance();

@@ -370,7 +370,7 @@ BOOST_AUTO_TEST_CASE(many_calls_retry_rarely_and_all_get_in_when_there_is_room) 
 }
 
 BOOST_AUTO_TEST_CASE(three_days_of_waiting_cost_few_retries_for_each_of_many_calls) {
-  std::mt19937_64 chance{1}; // NOLINT(cert-msc32-c,cert-msc51-cpp): the test is repeatable.
+  std::mt19937_64 chance{1}; // NOLINT(bugprone-random-generator-seed): the test is repeatable.
   for (const auto is_unlisted : {false, true}) {
     constexpr uint32_t calls = 10'000;
     CallOverload overload;
