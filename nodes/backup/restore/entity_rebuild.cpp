@@ -82,8 +82,11 @@ void entity_rebuild::put_into(storage::write_batch& to) const {
     mark.set_sequence(sequence);
   }
   to.put_snapshot(address_, position_, x.SerializeAsString());
+  // Stored timers stay due even if this program's entity type no longer handles them.
   const auto deadline_ms
-    = actors::next_deadline_ms(*kind_, entity_->deadline_ms(), timers_, calls_);
+    = kind_->can_handle(actors::deadline_passed_number)
+        ? actors::next_deadline_ms(*kind_, entity_->deadline_ms(), timers_, calls_)
+        : timers_.deadline_ms();
   actors::stored_deadline{deadline_ms, calls_.has_effects()}.put(address_, to);
 }
 

@@ -44,7 +44,8 @@ inline constexpr auto record_topics = std::to_array<export_label>({
   {"PushFollow", field_name{"person.topic-alerts", "Match alerts"}},
   {"RetainedPerson Retention RetentionEvent RetentionExtend RetentionRelease",
    field_name{"person.topic-retention", "How long the data is kept"}},
-  {"Erasure ErasureSubject LeagueDeletion Rename Subscription WebhookEvent WebhookPaused",
+  {"Erasure ErasureSubject LeagueDeletion Rename Subscription WebhookEvent WebhookPaused "
+   "WorkflowInput",
    field_name{"person.topic-administration", "Running the league"}},
 });
 
@@ -190,6 +191,8 @@ inline constexpr std::string_view unshown_fields
     "DisplacedNotes.grace_ms DisplacedNotes.result_due_ms DisplacedNotes.ruling result_ruling "
     "ReportedScorers.overruled "
     "carried_from keep_carried restore_carried team_left "
+    "WorkflowInput.command WorkflowInput.kind WorkflowInput.step WorkflowInput.time_ms "
+    "too_late_for "
     "LiveRecord.merge LiveRecord.seen LiveRemove.entry";
 
 } // namespace touchline::people
