@@ -138,6 +138,6 @@ export class Client {
 
   /** Reads a list below /v1/cluster. The server caches each query's answer for a moment, so the limit varies. */
   async inspect(name) {
-    return this.must('GET', `/v1/cluster/${name}?limit=${10 + (++this.#polls % 990)}`);
+    return this.must('GET', `/v1/cluster/${name}?limit=${100 + (++this.#polls % 900)}`);
   }
 }

@@ -20,6 +20,12 @@ const retryPausesMs = [50, 500, 2500];
 /** Only a fault makes a flow take about this long. */
 const maxFlowMs = 30000;
 
+/** The application that a flow is waiting for, if its workflow is open and nothing else is pending or lost. */
+function awaitedApplicationOf({ lost, waits_for: [step, ...others] }) {
+  const isIdle = step?.workflow && others.length + lost.length === 0;
+  return isIdle ? /^entry\/vale\/(.+)/.exec(step.to)?.[1] : undefined;
+}
+
 const withRemovedApart = cached(({ fixtures = [], ...list }) => ({
   ...list,
   fixtures: fixtures.filter(x => x.state !== 'REMOVED'),
@@ -45,6 +51,8 @@ export class League {
   ledgers = [];
   /** Each team's latest ledger entries. They are not in `now`, because an undo adds to them. */
   ledgerEntries = {};
+  /** The applications whose flows are running. A workflow keeps each for up to a year, and `checkEntries` knows which. */
+  openApplications = [];
   /** All reads, as they were after the last command. */
   now = {};
   /** If true, commands are followed by reads of the matches, desks and accounts, and the rest of `now` goes stale. */
@@ -134,13 +142,19 @@ export class League {
     return Promise.all(keys.map(x => this.client.must('GET', `/v1/leagues/${key}/teams/${x}`)));
   }
 
+  async #readPendingFlows() {
+    const { flows } = await this.client.inspect('flows');
+    this.openApplications = flows.flatMap(x => awaitedApplicationOf(x) ?? []);
+    return flows.filter(x => !awaitedApplicationOf(x));
+  }
+
   /** Waits until the effects of all commands have arrived. */
   async settle() {
     await this.server.settle();
-    let { flows } = await this.client.inspect('flows');
+    let flows = await this.#readPendingFlows();
     for (let ms = 5; flows.length > 0 && ms < maxFlowMs && !this.faults.has(flowsFinish); ms *= 2) {
       await this.server.pause(ms);
-      ({ flows } = await this.client.inspect('flows'));
+      flows = await this.#readPendingFlows();
     }
     this.expect(flowsFinish, flows.map(JSON.stringify));
   }

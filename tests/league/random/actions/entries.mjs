@@ -15,6 +15,7 @@ import { officialOf, sendAs } from './roles.mjs';
 import { hasRoom } from './teams.mjs';
 
 const placesInOrder = invariant('places in an entry form go to applications in order');
+const runsWhileKept = invariant("an application's flow runs for exactly as long as the application is kept");
 const keepsTerms = invariant('an entry form takes applications and answers only while it is open and has room');
 const rolloverUsesEntries = invariant("the rollover starts from clubs' answers and approved teams");
 export const chargesThisSeason = invariant('a charge for all teams is for those of this season');
@@ -34,6 +35,10 @@ afterRead(league => {
 
 export async function checkEntries(league) {
   const forms = formsOf(league);
+  await league.check(runsWhileKept, () => {
+    const kept = forms.flatMap(x => x.listedAt(league.nowMs())).map(x => x.application);
+    return differences(kept.sort(), league.openApplications.toSorted(), [], 'applications with running flows');
+  });
   if (forms.length === 0) return;
   const stages = applications => indexed(applications, 'team_name', x => x.stage);
   await league.check(placesInOrder, () => {
