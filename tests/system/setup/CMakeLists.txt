@@ -10,6 +10,12 @@ endforeach()
 set(patterns actors bench messages nodes server tests/runtime tests/support)
 list(TRANSFORM patterns REPLACE "(.+)" "${PROJECT_SOURCE_DIR}/\\1/*.proto")
 file(GLOB_RECURSE protos RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS ${patterns})
+list(FILTER protos EXCLUDE REGEX "^tests/runtime/services/")
 touchline_protoc_command(protoc ${PROJECT_SOURCE_DIR})
 touchline_add_test(protoc_warnings_test ${protoc} --fatal_warnings --descriptor_set_out=/dev/null ${protos})
 touchline_schedule_test(protoc_warnings_test "")
+
+# These files import each other from their own folder, as an application's do.
+touchline_protoc_command(protoc ${PROJECT_SOURCE_DIR}/tests/runtime/services)
+touchline_add_test(protoc_service_warnings_test ${protoc} --fatal_warnings --descriptor_set_out=/dev/null desk.proto shapes.proto)
+touchline_schedule_test(protoc_service_warnings_test "")
