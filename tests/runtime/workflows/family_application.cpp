@@ -248,6 +248,7 @@ bool& is_fixed() {
 world::world(uint64_t seed) : simulation{family_application(), seed, {.faults = seed != 0}} {
   is_fixed() = false;
   fake<Act>([this](const Act& x, const effect_attempt& attempt) -> result_of_call<Act> {
+    last_key = attempt.idempotency_key;
     if (failing.contains(x.what()))
       return try_again("The service is down.");
     if (refused.contains(x.what()))

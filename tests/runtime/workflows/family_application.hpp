@@ -33,6 +33,8 @@ struct world : touchline::testing::simulation {
   std::string acts;
   /// Also counts those with a known key.
   std::map<std::string, int> attempts;
+  /// The idempotency key of the latest attempt.
+  std::string last_key;
   /// What it refuses, and what it tries again.
   std::set<std::string> refused, failing;
 

@@ -2,7 +2,10 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "messages/runtime/effects.hpp"
 #include "tests/runtime/workflows/family_application.hpp"
+
+#include <utility>
 
 namespace {
 
@@ -96,6 +99,21 @@ BOOST_AUTO_TEST_CASE(effects_get_new_keys_after_a_compensation) {
   x.run_for(11h);
   for (const auto* act : {"look", "label", "post"})
     BOOST_TEST(count_of(x.acts, act) == 1U, act);
+}
+
+// Nobody knows whether the effect has acted, so the service must be able to recognise the repeat.
+BOOST_AUTO_TEST_CASE(a_call_that_an_operator_failed_keeps_its_key) {
+  world x;
+  x.failing = {"draw"};
+  x.begin("draw", {"without a restart"});
+  const auto key = std::exchange(x.last_key, {});
+  BOOST_TEST_REQUIRE(x.ask<touchline::EffectsFail>("kind: 'job' key: 'j' call: 1").has_value());
+  x.run_for(1min);
+  BOOST_TEST_REQUIRE(x.stage() == "failed");
+  x.failing.clear();
+  BOOST_TEST(refusal_of(x.rerun("job/j")) == "accepted");
+  BOOST_TEST(x.stage() == "completed");
+  BOOST_TEST(x.last_key == key);
 }
 
 BOOST_AUTO_TEST_CASE(a_rerun_gets_the_answer_of_a_child_that_has_completed) {
