@@ -47,9 +47,7 @@ message_info info_of(const detail::message_type& compiled, const std::vector<int
     if (std::ranges::find(roles, permission.role()) != roles.end())
       info.allowed.push_back({permission.role(), permission.about()});
   for (auto& receiver : entry.receiver())
-    info.receivers.push_back({receiver.context(),
-                              receiver.kind().empty() ? receiver.context() : receiver.kind(),
-                              receiver.key()});
+    info.receivers.push_back({receiver.context(), receiver_kind(receiver), receiver.key()});
   return info;
 }
 

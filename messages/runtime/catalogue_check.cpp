@@ -21,12 +21,6 @@ const CatalogueEntry& options_of(const Descriptor& type) {
   return type.options().GetExtension(catalogue);
 }
 
-std::string place_of(const Descriptor& type) {
-  google::protobuf::SourceLocation where;
-  return std::string{type.file()->name()}
-         + (type.GetSourceLocation(&where) ? ':' + std::to_string(where.start_line + 1) : "");
-}
-
 mistake check_basics(const Descriptor& type) {
   const auto& entry = options_of(type);
   const auto lowest = type.file()->package() == "touchline" ? 1 : first_application_number;
@@ -153,6 +147,10 @@ const Descriptor* reply_type_of(const Descriptor& message) {
     return nullptr;
   const auto* nearby = file.pool()->FindMessageTypeByName(std::string{file.package()} + '.' + name);
   return nearby ? nearby : file.pool()->FindMessageTypeByName(name);
+}
+
+const std::string& receiver_kind(const Receiver& receiver) {
+  return receiver.kind().empty() ? receiver.context() : receiver.kind();
 }
 
 bool is_sign_in(const Descriptor& message) {

@@ -6,7 +6,7 @@
 #include "actors/runtime/entities/entity.hpp"
 #include "actors/runtime/partitions/placement.hpp"
 #include "actors/runtime/schedules/schedule_definitions.hpp"
-#include "actors/runtime/workflows/workflow_entity.hpp"
+#include "actors/runtime/workflows/workflow_check.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue_check.hpp"
 #include "messages/runtime/queries.hpp"

@@ -17,7 +17,7 @@
 #include "actors/runtime/subscriptions/feed.hpp"
 #include "actors/runtime/subscriptions/replacements.hpp"
 #include "actors/runtime/subscriptions/subscription_list.hpp"
-#include "actors/runtime/workflows/workflow_entity.hpp"
+#include "actors/runtime/workflows/workflow_check.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/revision.hpp"

@@ -1,5 +1,6 @@
 #include "nodes/application/open_workflows.hpp"
 
+#include "actors/runtime/workflows/workflow_events.hpp"
 #include "messages/runtime/catalogue.hpp"
 
 #include <algorithm>
@@ -154,6 +155,14 @@ private:
   int64_t now_ms_ = 0;
 };
 
+template <class Turns>
+std::vector<StepProgress> steps_of_journal(const Turns& journal, bool is_running) {
+  journal_steps steps;
+  for (const auto& turn : journal)
+    steps.add(turn);
+  return std::move(steps).finish(is_running);
+}
+
 /// Null if the workflow is not open.
 const char* open_stage_name(const WorkflowState& state) {
   if (!state.paused().empty())
@@ -204,7 +213,7 @@ rows<OpenWorkflow> open_workflow_rows(const std::string& address, const Workflow
 }
 
 rows<OpenWorkflow> failed_workflow_rows(const std::string& address, const WorkflowState& state) {
-  if (state.stage() != WorkflowTurn::FAILED && state.stage() != WorkflowTurn::CANCELLED)
+  if (!actors::has_failed(state.stage()))
     return {};
   return {{{final_stage_name(state), address}, summary_of_workflow(address, state)}};
 }
@@ -249,17 +258,11 @@ OpenWorkflow summary_of_workflow(const std::string& address, const WorkflowState
 }
 
 std::vector<StepProgress> steps_of_workflow(const WorkflowState& state) {
-  journal_steps steps;
-  for (const auto& turn : state.journal())
-    steps.add(turn);
-  return std::move(steps).finish(state.stage() == WorkflowTurn::RUNNING);
+  return steps_of_journal(state.journal(), state.stage() == WorkflowTurn::RUNNING);
 }
 
 std::vector<StepProgress> steps_of_ended_workflow(const std::vector<WorkflowTurn>& journal) {
-  journal_steps steps;
-  for (const auto& turn : journal)
-    steps.add(turn);
-  return std::move(steps).finish(false);
+  return steps_of_journal(journal, false);
 }
 
 } // namespace touchline::nodes

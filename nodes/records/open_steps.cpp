@@ -241,6 +241,13 @@ open_step unanswered_step(const std::string& address, const Record& record) {
   return step;
 }
 
+open_step step_of_workflow(const std::string& address, const Record& beginning) {
+  auto step = step_of(to_header(beginning.cause(), address), beginning.cause().message(), {});
+  step.deadline_ms = 0;
+  step.is_workflow = true;
+  return step;
+}
+
 result<std::vector<open_step>> read_pending_effects(const storage::store& from) {
   std::vector<open_step> steps;
   for (std::string after; !actors::installed_effects().empty();) {

@@ -54,6 +54,10 @@ storage::result<std::vector<open_step>> read_undelivered(const storage::store& f
 /// A deferred command as a step that waits for its answer.
 open_step unanswered_step(const std::string& address, const Record& record);
 
+/// The message that began an open workflow's run, as a step. It has no deadline, because a workflow
+/// may run for longer than its flow's client waits.
+open_step step_of_workflow(const std::string& address, const Record& beginning);
+
 /// The pending effects of all entities.
 storage::result<std::vector<open_step>> read_pending_effects(const storage::store& from);
 

@@ -12,21 +12,6 @@ namespace {
 
 using found_workflow_step = storage::result<std::optional<open_step>>;
 
-/// It has no deadline, because a workflow may run for longer than its flow's client waits.
-open_step step_of_workflow(const std::string& address, const Record& beginning) {
-  const auto head = to_header(beginning.cause(), address);
-  open_step step;
-  step.number = beginning.cause().message();
-  step.message = name_of_message(step.number);
-  step.from = head.from;
-  step.to = address;
-  step.id = head.message_id();
-  step.causation = head.causation;
-  step.correlation = head.correlation;
-  step.is_workflow = true;
-  return step;
-}
-
 /// A deleted entity keeps its state until its tombstone is written.
 bool is_being_deleted(const storage::store& from, const state_replay& replay) {
   if (replay.last_erasure() != replay.position())

@@ -5,7 +5,7 @@
 #include "actors/runtime/entities/command_check.hpp"
 #include "actors/runtime/entities/entity_actor.hpp"
 #include "actors/runtime/entities/inbox.hpp"
-#include "actors/runtime/workflows/workflow_entity.hpp"
+#include "actors/runtime/workflows/workflow_check.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/effects.hpp"
 #include "messages/runtime/payload.hpp"

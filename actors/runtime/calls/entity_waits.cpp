@@ -29,13 +29,17 @@ outgoing_message about_call(const std::string& to, uint64_t call) {
   return {number_of<Message>, std::make_shared<const Message>(std::move(message))};
 }
 
+bool is_retry_timer(const std::string& name) {
+  return name == retry_timer(call_of_timer(name));
+}
+
 } // namespace
 
 bool entity_actor::is_wait_step(uint32_t number, const google::protobuf::Message& body) const {
   if (number == number_of<EntityReply>)
     return !result_ && dynamic_cast<const EntityReply&>(body).has_overload();
   if (fired_)
-    return *fired_ == retry_timer(call_of_timer(*fired_));
+    return is_retry_timer(*fired_);
   return number == number_of<CallInvite> || number == number_of<CallWithdraw>;
 }
 
@@ -60,7 +64,7 @@ void entity_actor::update_own_waits(const header& head, const google::protobuf::
   } else if (const auto* invitation = body_as<CallInvite>(record, body)) {
     if (const auto* call = calls_.find(invitation->call()); call && call->to() == head.from)
       send_again(head, call->id(), record, out);
-  } else if (fired_ && *fired_ == retry_timer(call_of_timer(*fired_))) {
+  } else if (fired_ && is_retry_timer(*fired_)) {
     send_again(head, call_of_timer(*fired_), record, out);
   } else if (ended && has_waited(*ended) && timers_.contains(retry_timer(ended->id()))) {
     record.add_timer()->set_name(retry_timer(ended->id()));

@@ -1,6 +1,6 @@
 #include "actors/runtime/entities/record_parts.hpp"
 
-#include "actors/runtime/workflows/workflow_entity.hpp"
+#include "actors/runtime/workflows/workflow_check.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/payload.hpp"

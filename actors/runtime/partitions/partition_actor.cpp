@@ -12,11 +12,15 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 
 namespace touchline::actors {
 
 namespace {
+
+constexpr std::array questions_about_effects{number_of<EffectsList>, number_of<EffectsRetry>,
+                                             number_of<EffectPermitsRequest>};
 
 void pass_on(const caf::actor& to, caf::message content, caf::execution_unit* host) {
   caf::actor_cast<caf::abstract_actor*>(to)->enqueue(
@@ -167,11 +171,7 @@ void partition_actor::receive(caf::message content) {
     auto refused = check_command(scope_.kinds, head, number, *body_of_message(content));
     if (!refused)
       refused = check_suspension(scope_.routes, number);
-    if (
-      !refused
-      && (number
-            == number_of<
-              EffectsList> || number == number_of<EffectsRetry> || number == number_of<EffectPermitsRequest>)) {
+    if (!refused && std::ranges::contains(questions_about_effects, number)) {
       const auto is_complete = open_ && !deadlines_.unread_after() && effects_.is_complete();
       from.promise.delegate(environment_.effects,
                             effects_question{content, scope_.index, is_complete});

@@ -1,11 +1,13 @@
 #include "actors/runtime/workflows/workflow_entity.hpp"
 
 #include "actors/runtime/workflows/decision_builder.hpp"
+#include "actors/runtime/workflows/workflow_check.hpp"
 #include "actors/runtime/workflows/workflow_events.hpp"
 #include "actors/runtime/workflows/workflow_parent.hpp"
 #include "actors/runtime/workflows/workflow_rerun.hpp"
 #include "actors/runtime/workflows/workflow_run.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/catalogue_check.hpp"
 #include "messages/runtime/payload.hpp"
 #include "touchline/options.pb.h"
 #include "touchline/workflow.hpp"
@@ -212,15 +214,16 @@ private:
     if (!is_start && (has_ended(state_.stage()) || state_.stage() == WorkflowTurn::COMPENSATING))
       return has_caller ? tl::unexpected{workflow_has_ended(head.to)} : workflow_decision{};
     const auto is_operators = info.number == number_of<WorkflowCancel>;
-    const auto* parents = dynamic_cast<const WorkflowCancelChild*>(&body);
+    const auto is_parents = info.number == number_of<WorkflowCancelChild>;
     const auto is_cancellation
-      = is_operators || parents || info.number == definition_->options.cancelled_by;
+      = is_operators || is_parents || info.number == definition_->options.cancelled_by;
     auto input = input_of(WorkflowInput::SIGNAL);
     if (is_start)
       input.set_kind(WorkflowInput::START);
+    else if (is_parents && dynamic_cast<const WorkflowCancelChild&>(body).at_deadline())
+      input.set_kind(WorkflowInput::DEADLINE);
     else if (is_cancellation)
-      input.set_kind(parents && parents->at_deadline() ? WorkflowInput::DEADLINE
-                                                       : WorkflowInput::CANCEL);
+      input.set_kind(WorkflowInput::CANCEL);
     if (auto why = is_start ? std::nullopt : check_room(head, is_cancellation))
       return has_caller || !is_cancellation ? tl::unexpected{std::move(*why)} : workflow_decision{};
     input.mutable_message()->set_number(info.number);
@@ -305,8 +308,7 @@ bool is_irreversible_sleep(entity& workflow, const std::string& address, const s
 entity_kind kind_of_workflow(workflow_definition definition) {
   if (const auto& entry = definition.start_type->options().GetExtension(catalogue);
       definition.kind.empty() && !entry.receiver().empty())
-    definition.kind
-      = entry.receiver(0).kind().empty() ? entry.receiver(0).context() : entry.receiver(0).kind();
+    definition.kind = receiver_kind(entry.receiver(0));
   const auto shared = std::make_shared<const workflow_definition>(std::move(definition));
   entity_kind kind;
   kind.name = shared->kind;

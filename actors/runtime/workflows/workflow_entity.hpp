@@ -1,7 +1,6 @@
 // A workflow as an entity: its events are the turns of its function.
 #pragma once
 
-#include "actors/runtime/workflows/workflow_check.hpp"
 #include "touchline/detail/workflow_context.hpp"
 
 #include <string>

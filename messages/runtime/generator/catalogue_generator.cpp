@@ -104,9 +104,8 @@ std::string literal_of(const std::string& bytes) {
 
 bool is_for_kind(const Descriptor& type, const std::string& kind_name) {
   return std::ranges::any_of(
-    type.options().GetExtension(catalogue).receiver(), [&kind_name](const Receiver& x) {
-      return !x.key().empty() && (x.kind().empty() ? x.context() : x.kind()) == kind_name;
-    });
+    type.options().GetExtension(catalogue).receiver(),
+    [&kind_name](const Receiver& x) { return !x.key().empty() && receiver_kind(x) == kind_name; });
 }
 
 std::string list_of(const std::vector<const Descriptor*>& messages) {

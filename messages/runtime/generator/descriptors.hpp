@@ -39,15 +39,6 @@ std::string class_of(const Type& type) {
   return cpp_name_of(type.full_name());
 }
 
-/// "FILE:LINE" of a declaration.
-template <class Declaration>
-std::string line_of(const Declaration& declaration) {
-  google::protobuf::SourceLocation where;
-  return std::string{declaration.file()->name()}
-         + (declaration.GetSourceLocation(&where) ? ':' + std::to_string(where.start_line + 1)
-                                                  : "");
-}
-
 /// The comment before a declaration, on one line.
 template <class Declaration>
 std::string comment_on(const Declaration& declaration) {

@@ -253,7 +253,7 @@ problem check_fields(const FileDescriptor& file) {
                            : field.enum_type()  ? field.enum_type()->file()
                                                 : nullptr;
       if (origin && origin->name() == service_file)
-        return line_of(field) + ": error: the field " + std::string{field.name()}
+        return place_of(field) + ": error: the field " + std::string{field.name()}
                + " has a type that is only for services. Declare a type of your own.";
     }
   return std::nullopt;
@@ -280,16 +280,16 @@ void move_location(const MethodDescriptor& rpc, FileDescriptorProto& file) {
 problem expand_service(const ServiceDescriptor& service, FileDescriptorProto& file,
                        std::map<const Descriptor*, const MethodDescriptor*>& taken) {
   if (auto wrong = check_kind(service))
-    return line_of(service) + ": error: service " + std::string{service.name()} + ' ' + *wrong;
+    return place_of(service) + ": error: service " + std::string{service.name()} + ' ' + *wrong;
   for (int i = 0; i < service.method_count(); ++i) {
     const auto& rpc = *service.method(i);
     auto wrong = check_request(rpc);
     if (const auto [at, is_new] = taken.emplace(rpc.input_type(), &rpc); !wrong && !is_new)
       wrong = "takes " + std::string{rpc.input_type()->name()} + ", as does rpc "
-              + std::string{at->second->name()} + " (" + line_of(*at->second)
+              + std::string{at->second->name()} + " (" + place_of(*at->second)
               + "). A type identifies one message, so declare another request type.";
     if (wrong = wrong ? wrong : check_options(rpc); wrong)
-      return line_of(rpc) + ": error: rpc " + std::string{rpc.name()} + ' ' + *wrong;
+      return place_of(rpc) + ": error: rpc " + std::string{rpc.name()} + ' ' + *wrong;
     *file.mutable_message_type(rpc.input_type()->index())
        ->mutable_options()
        ->MutableExtension(catalogue)
