@@ -5,7 +5,9 @@
 
 #include "actors/league/mail_manager/mail_manager.pb.h"
 #include "actors/league/pyramid/pyramid.pb.h"
+#include "actors/runtime/calls/call_table.hpp"
 #include "actors/runtime/identity/identity.pb.h"
+#include "messages/runtime/calls.hpp"
 #include "messages/runtime/deletion.hpp"
 #include "messages/runtime/operations.hpp"
 #include "messages/runtime/payload.hpp"
@@ -239,6 +241,25 @@ BOOST_FIXTURE_TEST_CASE(a_file_cannot_reach_beyond_its_league, two_servers) {
                     [](auto& x) { x.append("site/en").set_ends_entity(true); });
 }
 
+BOOST_FIXTURE_TEST_CASE(a_file_cannot_send_a_request_through_a_waiting_call, two_servers) {
+  const auto request = message_payload(number_of<TeamCreate>, team_create("Intruders", "fr.1"));
+  expect_refusal_of("a call that is waiting", [&](auto& x) {
+    auto& call = *x.append("site/en").mutable_calls()->add_opened();
+    call.set_id(1);
+    call.set_to("team-manager/fr");
+    call.mutable_flow()->set_time_ms(1);
+    *call.mutable_request() = request;
+  });
+  expect_refusal_of("waits for an overloaded receiver", [&](auto& x) {
+    auto reply = addressed_to<EntityReply>("site/en");
+    *reply.mutable_overload()->mutable_request() = request;
+    x.send("team-manager/en", "site/en", reply);
+  });
+  expect_refusal_of("leads outside the file", [](auto& x) {
+    *x.append("site/en").mutable_calls()->add_deferred() = actors::list_entry("site/fr", 1);
+  });
+}
+
 BOOST_FIXTURE_TEST_CASE(links_to_other_leagues_are_cut, two_servers) {
   editable_file changed{file};
   changed.send("site/en", "team-manager/fr", team_create("Intruders", "fr.1"));
@@ -384,16 +405,20 @@ struct trading_servers : two_servers {
     file = old.download();
   }
 
-  /// The file with a change to the input in a record of the open workflow.
-  std::string with_input(size_t record, const std::function<void(WorkflowInput&)>& edit) const {
+  /// The file with a change to the event in a record of the open workflow.
+  std::string with_event(size_t record, const std::function<void(WorkflowEvent&)>& edit) const {
     editable_file changed{file};
     changed.deleted = {"transfer/en/1"};
     auto& bytes = *changed.streams.at("transfer/en/3").at(record).mutable_event(0);
     WorkflowEvent event;
     event.ParseFromString(bytes);
-    edit(*event.mutable_turn()->mutable_input());
+    edit(event);
     bytes = event.SerializeAsString();
     return changed.bytes();
+  }
+
+  std::string with_input(size_t record, const std::function<void(WorkflowInput&)>& edit) const {
+    return with_event(record, [&](auto& event) { edit(*event.mutable_turn()->mutable_input()); });
   }
 };
 
@@ -437,4 +462,17 @@ BOOST_FIXTURE_TEST_CASE(a_journal_cannot_refer_to_another_league, trading_server
   BOOST_TEST(fresh.access().settle(30'000));
   const auto letters = fresh.access().store().dead_letters("", 2).value();
   BOOST_TEST(letters.at(0).bytes.find("reply to another type of message") != std::string::npos);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_childs_stored_answer_is_checked_as_a_reply, trading_servers) {
+  const auto with_answer = [&](const std::string& league) {
+    TransferConfirm confirm;
+    confirm.set_team_league(league);
+    return with_event(2, [&](auto& event) {
+      *event.mutable_parent()->mutable_answer()
+        = reply_payload(number_of<TransferReserve>, confirm.SerializeAsString());
+    });
+  };
+  expect_refusal(with_answer("fr.1"), "refers to \"fr\"");
+  BOOST_TEST(fresh.load(with_answer("en.1")) == "");
 }

@@ -69,6 +69,18 @@ BOOST_AUTO_TEST_CASE(children_compensate_before_their_parent_which_sees_their_re
   BOOST_TEST(x.acts.ends_with("undo j;"));
 }
 
+BOOST_AUTO_TEST_CASE(a_parent_can_cancel_as_many_children_as_it_can_start) {
+  world x;
+  x.begin("each", std::vector<std::string>(2'048, "wait"));
+  BOOST_TEST(x.stage() == "running");
+  BOOST_TEST(x.stage("j.2047") == "running");
+  BOOST_TEST(x.cancel("job/j").has_value());
+  x.run_for(1h);
+  for (const auto* key : {"j", "j.0", "j.2047"})
+    BOOST_TEST(x.stage(key) == "cancelled", key);
+  BOOST_TEST(x.acts.ends_with("undo j;"));
+}
+
 BOOST_AUTO_TEST_CASE(a_deadline_reaches_the_children) {
   for_seeds([](world& x) {
     BOOST_TEST(x.ask<BeginErrand>("key: 'e' children: 'wait'").value().text() == "receipt");

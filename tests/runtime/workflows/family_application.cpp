@@ -80,6 +80,12 @@ task<> await_all(job& w, Begin begin) {
   w.commit();
 }
 
+task<> await_each(job& w, Begin begin) {
+  w.compensate(act("undo " + w.key()));
+  for (const auto& child : start_children(w, begin.children()))
+    co_await w.require(child);
+}
+
 task<> require_all(job& w, Begin begin) {
   w.compensate(act("undo " + w.key()));
   std::vector<task<Log>> children;
@@ -203,6 +209,7 @@ task<> run_job(job& w, Begin begin) {
     {"quick", finish_at_once},
     {"throw", throw_until_fixed},
     {"all", await_all},
+    {"each", await_each},
     {"require", require_all},
     {"race", race},
     {"race-and-leave", race},
