@@ -22,6 +22,8 @@ endif()
 # libstdc++ derives its own macro from that one.
 if(TOUCHLINE_SANITIZE MATCHES "thread")
   add_compile_options(-U__SANITIZE_THREAD__ -D_GLIBCXX_TSAN=1)
+  # GCC warns that the sanitizer ignores the fences around Asio's handlers. That can add reports, but hides none.
+  add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-tsan>)
 endif()
 
 # What libFuzzer goes by. Only the targets in tests/system/fuzz/ are linked with its main().

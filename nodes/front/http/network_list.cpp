@@ -52,7 +52,7 @@ bool same_bits(const std::array<uint8_t, 16>& a, const std::array<uint8_t, 16>& 
   constexpr uint32_t byte = 8;
   for (uint32_t i = 0; i < bits; ++i) {
     auto shift = byte - 1 - i % byte;
-    if (((a[i / byte] ^ b[i / byte]) >> shift & 1U) != 0)
+    if ((static_cast<uint32_t>(a[i / byte] ^ b[i / byte]) >> shift & 1U) != 0)
       return false;
   }
   return true;
