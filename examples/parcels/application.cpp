@@ -75,7 +75,7 @@ task<> run_order(workflow_for<PlaceOrder>& w, PlaceOrder order) {
   for (const auto& ship : order.parcels())
     children.push_back(w.start(ship));
   w.answer(w.status());
-  for (const auto& result : co_await w.all(children))
+  for (const auto results = co_await w.all(children); const auto& result : results)
     if (result)
       w.status().set_scanned(w.status().scanned() + 1);
     else

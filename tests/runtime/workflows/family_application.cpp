@@ -74,7 +74,8 @@ std::vector<child_workflow<Begin>> start_children(Workflow& w, const auto& scrip
 
 task<> await_all(job& w, Begin begin) {
   w.compensate(act("undo " + w.key()));
-  for (const auto& result : co_await w.all(start_children(w, begin.children())))
+  const auto results = co_await w.all(start_children(w, begin.children()));
+  for (const auto& result : results)
     note(w, shown(result));
   w.send(act("report " + w.key()));
   w.commit();
@@ -91,7 +92,7 @@ task<> require_all(job& w, Begin begin) {
   std::vector<task<Log>> children;
   for (const auto& child : start_children(w, begin.children()))
     children.push_back(w.require(child));
-  for (const auto& result : co_await w.all(children))
+  for (const auto results = co_await w.all(children); const auto& result : results)
     note(w, '(' + result.text() + ')');
 }
 
@@ -102,7 +103,7 @@ task<> race(job& w, Begin begin) {
     co_return;
   for (const auto& child : children)
     child.cancel();
-  for (const auto& result : co_await w.all(children))
+  for (const auto results = co_await w.all(children); const auto& result : results)
     note(w, shown(result));
 }
 
