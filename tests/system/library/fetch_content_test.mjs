@@ -28,13 +28,17 @@ test('the bank builds with FetchContent and passes its simulation', { skip }, ()
     succeed('git', words, { cwd: repository });
 
   const bank = new Project('bank', path.join(folder, 'bank'));
+  // With the folders, compilers and options of this build, CAF, C-Raft and the runtime's objects come from the machine's caches.
   bank.edit('CMakeLists.txt', 'project(bank CXX)\n', `project(bank CXX)
+set_property(GLOBAL PROPERTY RULE_LAUNCH_COMPILE "'${import.meta.dirname}/compile_as_top_level'")
 include(FetchContent)
-FetchContent_Declare(touchline GIT_REPOSITORY file://${repository} GIT_TAG main)
+FetchContent_Declare(touchline GIT_REPOSITORY file://${repository} GIT_TAG main
+  SOURCE_DIR ${bank.build}/touchline BINARY_DIR ${bank.build}/touchline/build)
 FetchContent_MakeAvailable(touchline)
+target_compile_options(touchline_warnings INTERFACE -Werror)
 `);
-  // With the compilers of this build, CAF and C-Raft come from the machine's cache.
-  bank.configure('-GNinja', ...['CMAKE_C_COMPILER', 'CMAKE_CXX_COMPILER'].map(x => `-D${x}=${cached(x)}`));
+  const settings = ['CMAKE_C_COMPILER', 'CMAKE_CXX_COMPILER', 'CMAKE_BUILD_TYPE', 'CMAKE_CXX_FLAGS_RELEASE'];
+  bank.configure('-GNinja', ...settings.map(x => `-D${x}=${cached(x)}`));
   bank.compile();
   assert.ok(readdirSync(bank.build).includes('bank'));
   assert.match(succeed(path.join(bank.build, 'bank'), ['catalogue']), /transfer\.start/);
