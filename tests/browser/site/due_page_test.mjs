@@ -309,6 +309,8 @@ test("a result that arrives while a referee is writing does not replace the refe
   await checkPage(page, 'due-referee-overtaken', { whole: true });
   await button(card, 'Send report').click();
   await card.getByText('You reported 1–0. The saved result is 0–2.').waitFor();
+  // The page shows a report while it is still on its way.
+  await becomes(async () => (await x.desk(u12)).reports.length, 1);
   const [{ referee }] = (await x.desk(u12)).reports;
   assert.deepEqual([referee.score.home, referee.goals.map(y => y.player)], [1, ['Cleo Ash']]);
 });
