@@ -5,6 +5,7 @@
 build='setup/build release touchline'
 
 part tests 'TOUCHLINE_SEEDS=300 TOUCHLINE_ROUNDS=10 ./test --all'
+part tests 'TOUCHLINE_PLAIN_FETCH=1 ./test -R library_fetch_content_test'
 part properties tools/properties
 for seed in 1 2 3; do
   part linearizability "$build && tools/linearizability.mjs --seed $seed --rounds 40"

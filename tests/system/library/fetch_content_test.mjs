@@ -10,6 +10,12 @@ import { Project, attempt, skip, source, succeed } from './project.mjs';
 const folder = mkdtempSync(path.join(os.tmpdir(), 'touchline-fetch-'));
 after(() => rmSync(folder, { recursive: true, force: true }));
 
+/**
+ * A plain project has CMake's default folders and options, and compiles the whole runtime. Otherwise the project has those of
+ * this build, so that the runtime's objects come from the compiler cache.
+ */
+const isPlain = Boolean(process.env.TOUCHLINE_PLAIN_FETCH);
+
 const runtime = [
   'CMakeLists.txt', 'cmake', 'setup', 'text', 'include', 'messages/runtime', 'storage', 'actors/runtime',
   'nodes', 'web'
@@ -28,16 +34,16 @@ test('the bank builds with FetchContent and passes its simulation', { skip }, ()
     succeed('git', words, { cwd: repository });
 
   const bank = new Project('bank', path.join(folder, 'bank'));
-  // With the folders, compilers and options of this build, CAF, C-Raft and the runtime's objects come from the machine's caches.
+  const folders = `SOURCE_DIR ${bank.build}/touchline BINARY_DIR ${bank.build}/touchline/build`;
   bank.edit('CMakeLists.txt', 'project(bank CXX)\n', `project(bank CXX)
-set_property(GLOBAL PROPERTY RULE_LAUNCH_COMPILE "'${import.meta.dirname}/compile_as_top_level'")
+${isPlain ? '' : `set_property(GLOBAL PROPERTY RULE_LAUNCH_COMPILE "'${import.meta.dirname}/compile_as_top_level'")`}
 include(FetchContent)
-FetchContent_Declare(touchline GIT_REPOSITORY file://${repository} GIT_TAG main
-  SOURCE_DIR ${bank.build}/touchline BINARY_DIR ${bank.build}/touchline/build)
+FetchContent_Declare(touchline GIT_REPOSITORY file://${repository} GIT_TAG main ${isPlain ? '' : folders})
 FetchContent_MakeAvailable(touchline)
-target_compile_options(touchline_warnings INTERFACE -Werror)
+${isPlain ? '' : 'target_compile_options(touchline_warnings INTERFACE -Werror)'}
 `);
-  const settings = ['CMAKE_C_COMPILER', 'CMAKE_CXX_COMPILER', 'CMAKE_BUILD_TYPE', 'CMAKE_CXX_FLAGS_RELEASE'];
+  // With the compilers of this build, CAF and C-Raft come from the machine's cache.
+  const settings = ['CMAKE_C_COMPILER', 'CMAKE_CXX_COMPILER', ...(isPlain ? [] : ['CMAKE_BUILD_TYPE', 'CMAKE_CXX_FLAGS_RELEASE'])];
   bank.configure('-GNinja', ...settings.map(x => `-D${x}=${cached(x)}`));
   bank.compile();
   assert.ok(readdirSync(bank.build).includes('bank'));
