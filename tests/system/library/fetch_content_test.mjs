@@ -10,12 +10,6 @@ import { Project, attempt, skip, source, succeed } from './project.mjs';
 const folder = mkdtempSync(path.join(os.tmpdir(), 'touchline-fetch-'));
 after(() => rmSync(folder, { recursive: true, force: true }));
 
-/**
- * A plain project has CMake's default folders and options, and compiles the whole runtime. Otherwise the project has those of
- * this build, so that the runtime's objects come from the compiler cache.
- */
-const isPlain = Boolean(process.env.TOUCHLINE_PLAIN_FETCH);
-
 const runtime = [
   'CMakeLists.txt', 'cmake', 'setup', 'text', 'include', 'messages/runtime', 'storage', 'actors/runtime',
   'nodes', 'web'
@@ -27,6 +21,20 @@ function copyRuntime(name) {
   return copy;
 }
 
+/**
+ * Gives the runtime in a project the folders and warnings of this build, so that its objects come from the compiler cache.
+ * Returns the CMake variables that must be the same too.
+ */
+function shareCompilerCache(project) {
+  const root = path.join(project.build, 'touchline');
+  const launcher = path.join(import.meta.dirname, 'compile_as_top_level');
+  const edit = (old, replacement) => project.edit('CMakeLists.txt', old, replacement);
+  edit('include(FetchContent)', `set_property(GLOBAL PROPERTY RULE_LAUNCH_COMPILE "'${launcher}'")\n$&`);
+  edit('GIT_TAG main', `$& SOURCE_DIR ${root} BINARY_DIR ${root}/build`);
+  edit('FetchContent_MakeAvailable(touchline)', '$&\ntarget_compile_options(touchline_warnings INTERFACE -Werror)');
+  return ['CMAKE_BUILD_TYPE', 'CMAKE_CXX_FLAGS_RELEASE'];
+}
+
 test('the bank builds with FetchContent and passes its simulation', { skip }, () => {
   const repository = copyRuntime('touchline');
   const author = ['-c', 'user.name=Test', '-c', 'user.email=test@example.org'];
@@ -34,16 +42,15 @@ test('the bank builds with FetchContent and passes its simulation', { skip }, ()
     succeed('git', words, { cwd: repository });
 
   const bank = new Project('bank', path.join(folder, 'bank'));
-  const folders = `SOURCE_DIR ${bank.build}/touchline BINARY_DIR ${bank.build}/touchline/build`;
   bank.edit('CMakeLists.txt', 'project(bank CXX)\n', `project(bank CXX)
-${isPlain ? '' : `set_property(GLOBAL PROPERTY RULE_LAUNCH_COMPILE "'${import.meta.dirname}/compile_as_top_level'")`}
 include(FetchContent)
-FetchContent_Declare(touchline GIT_REPOSITORY file://${repository} GIT_TAG main ${isPlain ? '' : folders})
+FetchContent_Declare(touchline GIT_REPOSITORY file://${repository} GIT_TAG main)
 FetchContent_MakeAvailable(touchline)
-${isPlain ? '' : 'target_compile_options(touchline_warnings INTERFACE -Werror)'}
 `);
   // With the compilers of this build, CAF and C-Raft come from the machine's cache.
-  const settings = ['CMAKE_C_COMPILER', 'CMAKE_CXX_COMPILER', ...(isPlain ? [] : ['CMAKE_BUILD_TYPE', 'CMAKE_CXX_FLAGS_RELEASE'])];
+  const settings = ['CMAKE_C_COMPILER', 'CMAKE_CXX_COMPILER'];
+  // The release check also builds with CMake's defaults, which compiles the whole runtime.
+  if (!process.env.TOUCHLINE_PLAIN_FETCH) settings.push(...shareCompilerCache(bank));
   bank.configure('-GNinja', ...settings.map(x => `-D${x}=${cached(x)}`));
   bank.compile();
   assert.ok(readdirSync(bank.build).includes('bank'));
