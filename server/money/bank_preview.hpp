@@ -1,6 +1,7 @@
 // Matches a bank statement to a league's clubs, and to the payments that are already recorded.
 #pragma once
 
+#include "messages/league/money/bank_statements.pb.h"
 #include "server/money/league_money.hpp"
 
 #include <tl/expected.hpp>

@@ -8,6 +8,7 @@
 #include "actors/league/treasury/money_checks.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/matches/match_desk.hpp"
+#include "messages/league/money/bank_statements.hpp"
 #include "messages/league/money/ledger_links.hpp"
 #include "messages/league/money/money_reports.hpp"
 #include "messages/league/money/treasury.hpp"
