@@ -173,6 +173,8 @@ struct rules {
   std::vector<std::vector<team_index>> groups;
   /// The league was divided by its table: the last of a group is above the first of the next one.
   bool groups_are_ranked = false;
+  /// Results between teams of different groups do not count.
+  bool counts_only_within_groups = false;
   /// The league will split, so the matches that are known are not the whole season.
   bool splits_later = false;
   places outcome;

@@ -486,11 +486,15 @@ bool plays_for_nobody(const rules& by, const result& played) {
   const auto is_expelled = [&](team_index team) {
     return std::find(by.expelled.begin(), by.expelled.end(), team) != by.expelled.end();
   };
-  return is_expelled(played.home) || is_expelled(played.away);
+  return is_expelled(played.home) || is_expelled(played.away)
+         || is_dropped_between_groups(by, played);
 }
 
-// The same table without the results of the expelled.
-table without_expelled(const table& counts, const rules& by) {
+bool counts_every_result(const rules& by) {
+  return by.expelled.empty() && !by.counts_only_within_groups;
+}
+
+table counted_results(const table& counts, const rules& by) {
   table rest{counts.teams()};
   for (const auto& played : counts.results())
     if (!plays_for_nobody(by, played))
@@ -542,12 +546,13 @@ std::size_t table::order(const rules& by, std::span<team_index> out) const {
     std::copy(ranked.teams().begin(), ranked.teams().end(), out.begin());
     return ranked.teams().size();
   };
-  return write(by.expelled.empty() ? ranking{*this, by} : ranking{without_expelled(*this, by), by});
+  return write(counts_every_result(by) ? ranking{*this, by}
+                                       : ranking{counted_results(*this, by), by});
 }
 
 std::vector<standing> table::standings(const rules& by) const {
-  const auto rest = by.expelled.empty() ? table{0} : without_expelled(*this, by);
-  const auto& counts = by.expelled.empty() ? *this : rest;
+  const auto rest = counts_every_result(by) ? table{0} : counted_results(*this, by);
+  const auto& counts = counts_every_result(by) ? *this : rest;
   const auto extras = count_extras(counts.results(), by.points);
   std::vector<standing> rows;
   for (std::size_t group = 0; group < std::max<std::size_t>(by.groups.size(), 1); ++group) {
@@ -580,6 +585,13 @@ std::vector<standing> compute_table(std::size_t teams, std::span<const result> r
   for (const auto& played : results)
     counts.add(played);
   return counts.standings(by);
+}
+
+bool is_dropped_between_groups(const rules& by, const result& played) noexcept {
+  const auto separates = [&played](const std::vector<team_index>& group) {
+    return std::ranges::contains(group, played.home) != std::ranges::contains(group, played.away);
+  };
+  return by.counts_only_within_groups && std::ranges::any_of(by.groups, separates);
 }
 
 } // namespace touchline::league

@@ -193,4 +193,7 @@ private:
 std::vector<standing> compute_table(std::size_t teams, std::span<const result> results,
                                     const rules& by);
 
+/// Whether a result is left out of the table because its teams are in different groups.
+bool is_dropped_between_groups(const rules& by, const result& played) noexcept;
+
 } // namespace touchline::league
