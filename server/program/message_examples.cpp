@@ -46,6 +46,8 @@ std::string_view example_of(std::string_view message) {
     example{"money.open", "pyramid=sunday"},
     example{"money.remind", "pyramid=sunday only_overdue=true"},
     example{"money.reverse", "pyramid=sunday entry=7 reason=Mistake"},
+    example{"charge.reduce", "pyramid=sunday entry=7 team=ash "
+                             "amount.minor_units=6000 amount.currency=GBP"},
     example{"payment.record", "pyramid=sunday payments.0.team=ash "
                               "payments.0.amount.minor_units=12000 payments.0.amount.currency=GBP"},
     example{"renewal.answer", "league=sunday team=ash form=2 leaves=true"},

@@ -16,11 +16,6 @@ namespace touchline::actors {
 
 namespace {
 
-bool is_invoice(const MoneyEntry& x) {
-  return x.reverses() == 0 && entry_amount(x) > 0
-         && (x.kind() == MoneyEntry::FEE || x.kind() == MoneyEntry::FINE);
-}
-
 bool is_receipt(const MoneyEntry& x) {
   return x.reverses() == 0 && x.kind() == MoneyEntry::PAYMENT;
 }
@@ -265,7 +260,19 @@ void bookkeeper::enrol_all(const LeagueTeamList& directory) {
 }
 
 const MoneyEntry& bookkeeper::entry(uint32_t number) const {
-  return records().entries(static_cast<int>(number) - 1);
+  const auto* found = find_entry(records(), number);
+  return found ? *found : MoneyEntry::default_instance();
+}
+
+std::vector<const MoneyEntry*> bookkeeper::entries_after(
+  const MoneyEntry& first, const std::function<bool(const MoneyEntry&)>& is_wanted) const {
+  const auto& all = records().entries();
+  std::vector<const MoneyEntry*> out;
+  for (auto at = std::ranges::upper_bound(all, first.entry(), {}, &MoneyEntry::entry);
+       at != all.end(); ++at)
+    if (is_wanted(*at))
+      out.push_back(&*at);
+  return out;
 }
 
 uint32_t bookkeeper::enter(MoneyEntry entry) {
@@ -311,11 +318,17 @@ MoneyEntry bookkeeper::opposite_of(const MoneyEntry& entry) const {
 }
 
 void bookkeeper::reinstate(const MoneyEntry& charge) {
-  const auto reversal = charge.reversed_by();
-  const auto last = enter(opposite_of(entry(reversal)));
-  for (auto number = reversal + 1; number < last && entry(number).follows() == reversal; ++number)
-    if (entry(number).reversed_by() == 0)
-      enter(opposite_of(entry(number)));
+  const auto& reversal = entry(charge.reversed_by());
+  enter(opposite_of(reversal));
+  reverse_followers(reversal);
+}
+
+void bookkeeper::reverse_followers(const MoneyEntry& cause) {
+  const auto follows = [&cause](const MoneyEntry& x) {
+    return x.follows() == cause.entry() && x.reversed_by() == 0;
+  };
+  for (const auto* follower : entries_after(cause, follows))
+    enter(opposite_of(*follower));
 }
 
 void bookkeeper::propose(ProposedFine proposal) {
@@ -327,7 +340,7 @@ void bookkeeper::propose(ProposedFine proposal) {
 }
 
 void bookkeeper::report_reversal(const MoneyEntry& fine, bool is_reversed) {
-  if (fine.fine_id() == 0)
+  if (fine.fine_id() == 0 || !is_invoice(fine))
     return;
   LedgerPost post;
   post.set_pyramid(head_.key());
@@ -398,7 +411,7 @@ bool bookkeeper::is_full() const {
   for (const auto& proposal : records().proposed())
     bytes += proposal.ByteSizeLong();
   const bool uses_reserve = std::ranges::none_of(entered_.entries(), [](const MoneyEntry& x) {
-    return x.reverses() == 0 && (x.kind() == MoneyEntry::FEE || x.kind() == MoneyEntry::PAYMENT);
+    return is_receipt(x) || (is_invoice(x) && x.kind() == MoneyEntry::FEE);
   });
   return bytes > max_treasury_bytes + (uses_reserve ? treasury_reserve_bytes : 0);
 }
@@ -424,6 +437,13 @@ decided<TreasuryEvent> bookkeeper::finish() {
     result_.send(std::move(post));
   }
   return std::move(result_);
+}
+
+decided<TreasuryEvent> bookkeeper::finish_with_entries() {
+  auto result = finish();
+  if (result)
+    result->answer_with(entered_);
+  return result;
 }
 
 } // namespace touchline::actors

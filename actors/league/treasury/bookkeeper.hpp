@@ -6,10 +6,12 @@
 #include "touchline/entity.hpp"
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <string>
 #include <tuple>
 #include <utility>
+#include <vector>
 
 namespace touchline::actors {
 
@@ -58,6 +60,10 @@ public:
   /// The entry with this number, which must exist. Adding entries does not invalidate it.
   const MoneyEntry& entry(uint32_t number) const;
 
+  /// The entries after `first` that `is_wanted` accepts. Adding entries does not invalidate them.
+  std::vector<const MoneyEntry*> entries_after(
+    const MoneyEntry& first, const std::function<bool(const MoneyEntry&)>& is_wanted) const;
+
   /// Adds an entry, with today's date and the usual due date unless it has its own. Returns its
   /// number.
   uint32_t enter(MoneyEntry entry);
@@ -67,6 +73,9 @@ public:
 
   /// Reverses the reversal of a charge, and whatever followed from that reversal.
   void reinstate(const MoneyEntry& charge);
+
+  /// Reverses the entries that followed from a reversal or credit note.
+  void reverse_followers(const MoneyEntry& cause);
 
   /// Gives a proposal its number, and adds it.
   void propose(ProposedFine proposal);
@@ -85,6 +94,9 @@ public:
 
   /// TOO_LARGE if the new entries do not fit.
   decided<TreasuryEvent> finish();
+
+  /// The same, with the new entries as the reply.
+  decided<TreasuryEvent> finish_with_entries();
 
 private:
   struct posting {

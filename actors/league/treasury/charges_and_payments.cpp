@@ -122,12 +122,19 @@ tl::expected<MoneyEntries, refusal> enter_payments(const PaymentRecord& record,
       bank_lines.insert(entry.bank_line());
   }
   charge_index charges{books};
+  std::set<std::tuple<std::string, const ClubBalance*, uint32_t>> shares;
   uint32_t skipped = 0;
   for (const auto& item : record.payments()) {
     const auto* account = accounts.find(item.team());
     if (!account)
       return refuse(NOT_FOUND, no_club_account(item.team()));
-    if (!item.bank_line().empty() && !bank_lines.insert(item.bank_line()).second) {
+    if (!item.bank_line().empty() && bank_lines.contains(item.bank_line())) {
+      ++skipped;
+      continue;
+    }
+    // One line can pay for several clubs, but only once for each.
+    if (!item.bank_line().empty()
+        && !shares.emplace(item.bank_line(), account, item.entry()).second) {
       ++skipped;
       continue;
     }

@@ -15,12 +15,12 @@ const std::string& due_date_of(const MoneyEntry& charge) {
   return charge.due().empty() ? charge.date() : charge.due();
 }
 
-/// Adds the running balance, and finds the unpaid charges, which are those that are due last and
-/// have not been written off.
+/// Adds the running balance, and finds the unpaid charges, which are those that are due last, less
+/// the write-offs, credit notes and payments that name them.
 void settle_statement(ClubStatement& statement) {
   auto& club = *statement.mutable_club();
   std::vector<ClubStatement::Line*> charges;
-  std::map<uint32_t, int64_t> written_off;
+  std::map<uint32_t, int64_t> named;
   for (auto& line : *statement.mutable_lines()) {
     club.set_balance(club.balance() + line.amount());
     line.set_balance(club.balance());
@@ -28,14 +28,14 @@ void settle_statement(ClubStatement& statement) {
       charges.push_back(&line);
     for (const auto& part : line.entry().parts())
       for (const auto& charge : part.charges())
-        written_off[charge.entry()] -= charge.amount();
+        named[charge.entry()] -= charge.amount();
   }
   std::ranges::sort(charges, {},
                     [](const ClubStatement::Line* x) { return settlement_order(x->entry()); });
   auto rest = club.balance();
   for (auto at = charges.rbegin(); at != charges.rend() && rest > 0; ++at) {
     const auto& due = due_date_of((*at)->entry());
-    const auto unpaid = std::min(rest, (*at)->amount() - written_off[(*at)->entry().entry()]);
+    const auto unpaid = std::min(rest, (*at)->amount() - named[(*at)->entry().entry()]);
     if (unpaid <= 0)
       continue;
     (*at)->set_unpaid(unpaid);
@@ -76,6 +76,25 @@ int64_t entry_amount(const MoneyEntry& entry) {
 
 bool is_in_force(const MoneyEntry& entry) {
   return entry.reverses() == 0 && entry.reversed_by() == 0;
+}
+
+bool is_invoice(const MoneyEntry& entry) {
+  return entry.reverses() == 0 && entry_amount(entry) > 0
+         && (entry.kind() == MoneyEntry::FEE || entry.kind() == MoneyEntry::FINE);
+}
+
+bool is_credit_note(const MoneyEntry& entry) {
+  return entry.applies_to() != 0 && entry.kind() != MoneyEntry::CREDIT_MOVED;
+}
+
+int64_t team_share(const MoneyEntry& entry, const std::string& team) {
+  const auto at = std::ranges::find(entry.parts(), team, &MoneyEntry::Part::team);
+  return at == entry.parts().end() ? 0 : at->amount();
+}
+
+const MoneyEntry* find_entry(const Treasury& records, uint32_t number) {
+  const auto at = std::ranges::lower_bound(records.entries(), number, {}, &MoneyEntry::entry);
+  return at != records.entries().end() && at->entry() == number ? &*at : nullptr;
 }
 
 std::tuple<bool, std::string_view, std::string_view, uint32_t> settlement_order(

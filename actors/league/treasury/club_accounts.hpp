@@ -22,6 +22,18 @@ int64_t entry_amount(const MoneyEntry& entry);
 /// Whether an entry is in force: it is not a reversal, and has not been reversed.
 bool is_in_force(const MoneyEntry& entry);
 
+/// Whether an entry is the invoice for a fee or fine, even if it has been reversed.
+bool is_invoice(const MoneyEntry& entry);
+
+/// Whether an entry reduces a charge, even if it has been reversed.
+bool is_credit_note(const MoneyEntry& entry);
+
+/// A team's share of an entry, or 0.
+int64_t team_share(const MoneyEntry& entry, const std::string& team);
+
+/// Null if there is no such entry, or it has left the treasury with a closed year.
+const MoneyEntry* find_entry(const Treasury& records, uint32_t number);
+
 /// Payments and write-offs settle charges in this order.
 std::tuple<bool, std::string_view, std::string_view, uint32_t> settlement_order(
   const MoneyEntry& charge);

@@ -49,7 +49,7 @@ public:
   }
 
   bool matches(const MoneyEntry& entry) const {
-    if (entry.kind() != MoneyEntry::FINE || entry.reverses() != 0
+    if (entry.kind() != MoneyEntry::FINE || entry.reverses() != 0 || is_credit_note(entry)
         || entry.currency() != fine_.amount().currency() || entry.has_cause() != fine_.has_cause())
       return false;
     const auto& team = entry.parts(0).team();

@@ -84,6 +84,12 @@ std::optional<phrase> check_payments(const PaymentRecord& record, const header& 
   return std::nullopt;
 }
 
+std::optional<phrase> check_reduction(const ChargeReduce& request) {
+  if (auto wrong = request.has_amount() ? check_entry_amount(request.amount()) : std::nullopt)
+    return wrong;
+  return check_entry_note(request.reason());
+}
+
 std::optional<phrase> check_money_settings(const MoneySettings& settings) {
   for (const auto* text : {&settings.bank_details(), &settings.payment_link()})
     if (count_code_points(*text).value_or(SIZE_MAX) > max_payment_details)

@@ -171,33 +171,6 @@ decided<TreasuryEvent> treasury::decide(const state& present, const replied<Mail
   return result;
 }
 
-decided<TreasuryEvent> treasury::decide(const state& present, const MoneyReverse& message,
-                                        const header& head) {
-  const auto& entries = present.records().entries();
-  const auto entry = std::ranges::find(entries, message.entry(), &MoneyEntry::entry);
-  if (entry == entries.end())
-    return refuse(NOT_FOUND, phrase("money.unknown-entry", "The accounts have no entry {number}.",
-                                    {{"number", message.entry()}}));
-  const phrase_parameter document{"document", entry->document()};
-  if (entry->reversed_by() != 0)
-    return refuse(CONFLICT, phrase("money.already-reversed",
-                                   "{document} has already been reversed.", {document}));
-  if (entry->reverses() != 0 || entry->kind() == MoneyEntry::CARRIED)
-    return refuse(CONFLICT,
-                  phrase("money.not-reversible",
-                         "{document} cannot be reversed. Record a new charge or payment instead.",
-                         {document}));
-  if (auto wrong = check_entry_note(message.reason()))
-    return refuse(INVALID_ARGUMENT, *wrong);
-  bookkeeper books{present, head};
-  reverse_entry(*entry, message.reason(), books);
-  books.report_reversal(*entry, true);
-  auto result = books.finish();
-  if (result)
-    result->answer_with(books.entered());
-  return result;
-}
-
 decided<TreasuryEvent> treasury::decide(const state& present, const MoneyConfigure& message,
                                         const header& head) {
   if (auto wrong = check_money_settings(message.settings()))

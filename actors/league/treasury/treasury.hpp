@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/league/treasury/treasury.pb.h"
+#include "messages/league/money/corrections.hpp"
 #include "messages/league/money/ledger_links.hpp"
 #include "messages/league/money/treasury.hpp"
 #include "touchline/entity.hpp"
@@ -15,9 +16,9 @@ struct treasury {
   static constexpr std::string_view kind = "treasury";
   using state = TreasuryState;
   using event = TreasuryEvent;
-  using messages
-    = message_list<ChargeCreate, PaymentRecord, MoneyRemind, MoneyOpen, MoneyReverse,
-                   MoneyConfigure, FineDecide, TreasuryGet, LedgerReport, MoneyCarry, MoneyMerge>;
+  using messages = message_list<ChargeCreate, PaymentRecord, MoneyRemind, MoneyOpen, MoneyReverse,
+                                MoneyConfigure, FineDecide, TreasuryGet, LedgerReport, MoneyCarry,
+                                MoneyMerge, ChargeReduce>;
   using calls = message_list<TeamDirectoryGet, ClubDirectoryGet, MailDemand>;
 
   /// These wait until the league's teams and clubs have been read.
@@ -31,6 +32,9 @@ struct treasury {
   /// The daily check for scheduled reminders.
   static decided<event> decide(const state&, const timer_fired&, const header&);
   static decided<event> decide(const state&, const replied<MailDemand>&, const header&);
+
+  /// Enters a credit note. The reply has it first.
+  static decided<event> decide(const state&, const ChargeReduce&, const header&);
 
   /// Refuses a reversal, a reversed entry and a carried balance.
   static decided<event> decide(const state&, const MoneyReverse&, const header&);

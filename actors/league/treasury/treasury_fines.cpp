@@ -106,10 +106,7 @@ decided<TreasuryEvent> treasury::decide(const state& present, const FineDecide& 
       (*dismissal.mutable_proposed() = *proposal).set_dismissed(true);
       books.record(std::move(dismissal));
     }
-  auto result = books.finish();
-  if (result)
-    result->answer_with(books.entered());
-  return result;
+  return books.finish_with_entries();
 }
 
 } // namespace touchline::actors

@@ -11,27 +11,11 @@ namespace touchline::actors {
 
 namespace {
 
-/// The entries after `first` that `is_wanted` accepts. Adding entries does not invalidate them.
-template <class Predicate>
-std::vector<const MoneyEntry*> entries_after(const MoneyEntry& first, const bookkeeper& books,
-                                             Predicate is_wanted) {
-  std::vector<const MoneyEntry*> out;
-  for (const auto& x : books.records().entries() | std::views::drop(first.entry()))
-    if (is_wanted(x))
-      out.push_back(&x);
-  return out;
-}
-
 std::vector<const MoneyEntry*> partial_reversals_of(const MoneyEntry& write_off,
                                                     const bookkeeper& books) {
-  return entries_after(write_off, books, [&write_off](const MoneyEntry& x) {
+  return books.entries_after(write_off, [&write_off](const MoneyEntry& x) {
     return x.partial() && x.reverses() == write_off.entry() && x.reversed_by() == 0;
   });
-}
-
-int64_t team_share(const MoneyEntry& entry, const std::string& team) {
-  const auto at = std::ranges::find(entry.parts(), team, &MoneyEntry::Part::team);
-  return at == entry.parts().end() ? 0 : at->amount();
 }
 
 /// A reversal of a write-off, still without amounts, that follows from the entry `reversal`.
@@ -65,30 +49,14 @@ int64_t release_old_write_off(const MoneyEntry& write_off, const std::string& te
   return amount;
 }
 
-/// Reverses the parts of write-offs that belong to a charge, which `reversal` has just reversed.
-void release_write_offs(const MoneyEntry& charge, uint32_t reversal, bookkeeper& books) {
-  const auto write_offs = entries_after(charge, books, [&charge](const MoneyEntry& x) {
-    return x.kind() == MoneyEntry::WRITE_OFF && is_in_force(x) && x.currency() == charge.currency();
-  });
-  std::map<std::string, int64_t> released;
-  for (const auto* write_off : write_offs) {
-    auto release = empty_release(*write_off, reversal, books);
-    for (const auto& part : write_off->parts())
-      for (const auto& named : part.charges())
-        if (named.entry() == charge.entry()) {
-          add_part(release, part.team(), -named.amount());
-          (*release.mutable_parts()->rbegin()->add_charges() = named).set_amount(-named.amount());
-          released[part.team()] -= named.amount();
-        }
-    enter_release(std::move(release), books);
-  }
-  for (const auto& part : charge.parts()) {
-    const auto& team = part.team();
-    auto credit = std::min(part.amount() - released[team], -books.balance(team, charge.currency()));
-    for (const auto* write_off : std::views::reverse(write_offs))
-      if (credit > 0 && write_off->parts(0).charges().empty())
-        credit -= release_old_write_off(*write_off, team, credit, reversal, books);
-  }
+/// How much of a team's share of a charge a write-off still covers.
+int64_t still_written_off(const MoneyEntry& write_off, const MoneyEntry& charge,
+                          const std::string& team, const bookkeeper& books) {
+  auto amount = named_amount(write_off, charge.entry(), team);
+  if (amount != 0)
+    for (const auto* partial : partial_reversals_of(write_off, books))
+      amount += named_amount(*partial, charge.entry(), team);
+  return amount;
 }
 
 /// Restores a write-off's whole amount, so that its reversal can be the exact opposite.
@@ -104,7 +72,7 @@ void charge_index::read_new_entries() {
     const auto& entry = books_.records().entries(read_);
     for (const auto& part : entry.parts()) {
       auto& amounts = amounts_[{part.team(), entry.currency()}];
-      if (part.amount() > 0 && is_in_force(entry))
+      if (part.amount() > 0 && is_in_force(entry) && entry.kind() != MoneyEntry::CREDIT_MOVED)
         amounts[entry.entry()] = part.amount();
       for (const auto& charge : part.charges())
         if (const auto at = amounts.find(charge.entry()); at != amounts.end())
@@ -113,24 +81,25 @@ void charge_index::read_new_entries() {
   }
 }
 
-void charge_index::sort_by_due_date(std::vector<team_charge>& charges) const {
+void charge_index::sort_by_due_date(std::vector<open_charge>& charges) const {
   std::ranges::stable_sort(
-    charges, {}, [this](const team_charge& x) { return settlement_order(books_.entry(x.entry)); });
+    charges, {}, [this](const open_charge& x) { return settlement_order(books_.entry(x.entry)); });
 }
 
-std::vector<charge_index::team_charge> charge_index::unpaid_charges(const std::string& team,
+std::vector<charge_index::open_charge> charge_index::unpaid_charges(const std::string& team,
                                                                     const std::string& currency) {
   read_new_entries();
-  std::vector<team_charge> charges;
+  std::vector<open_charge> charges;
   // Whatever the team no longer owes has settled its first charges.
   auto paid = -books_.balance(team, currency);
-  for (const auto& [entry, amount] : amounts_[{team, currency}]) {
-    charges.push_back({team, entry, amount});
-    paid += amount;
-  }
+  for (const auto& [entry, amount] : amounts_[{team, currency}])
+    if (amount > 0) {
+      charges.push_back({team, entry, amount});
+      paid += amount;
+    }
   sort_by_due_date(charges);
   for (auto& x : charges) {
-    const auto settled = std::min(paid, x.amount);
+    const auto settled = std::clamp<int64_t>(paid, 0, x.amount);
     x.amount -= settled;
     paid -= settled;
   }
@@ -142,16 +111,14 @@ void charge_index::name_charges(MoneyEntry& write_off) {
     auto rest = -part.amount();
     for (const auto& x : unpaid_charges(part.team(), write_off.currency()))
       if (const auto share = std::min(rest, x.amount); share > 0) {
-        auto& named = *part.add_charges();
-        named.set_entry(x.entry);
-        named.set_amount(-share);
+        name_charge(part, x.entry, share);
         rest -= share;
       }
   }
 }
 
 void charge_index::divide_by_due_date(MoneyEntry& write_off, const ClubBalance& account) {
-  std::vector<team_charge> charges;
+  std::vector<open_charge> charges;
   for (const auto& team : account.teams())
     charges.append_range(unpaid_charges(team.team(), write_off.currency()));
   sort_by_due_date(charges);
@@ -164,16 +131,71 @@ void charge_index::divide_by_due_date(MoneyEntry& write_off, const ClubBalance& 
     }
 }
 
+int64_t named_amount(const MoneyEntry& entry, uint32_t charge, const std::string& team) {
+  int64_t amount = 0;
+  for (const auto& part : entry.parts())
+    for (const auto& named : part.charges())
+      if (named.entry() == charge && part.team() == team)
+        amount -= named.amount();
+  return amount;
+}
+
+void name_charge(MoneyEntry::Part& part, uint32_t charge, int64_t amount) {
+  auto& named = *part.add_charges();
+  named.set_entry(charge);
+  named.set_amount(-amount);
+}
+
+void release_write_offs(const MoneyEntry& charge, std::map<std::string, int64_t> reductions,
+                        uint32_t cause, bookkeeper& books) {
+  const auto write_offs = books.entries_after(charge, [&charge](const MoneyEntry& x) {
+    return x.kind() == MoneyEntry::WRITE_OFF && is_in_force(x) && x.currency() == charge.currency();
+  });
+  for (const auto* write_off : write_offs) {
+    auto release = empty_release(*write_off, cause, books);
+    for (const auto& part : write_off->parts()) {
+      auto& left = reductions[part.team()];
+      const auto amount = std::min(left, still_written_off(*write_off, charge, part.team(), books));
+      if (amount <= 0)
+        continue;
+      add_part(release, part.team(), amount);
+      name_charge(*release.mutable_parts()->rbegin(), charge.entry(), -amount);
+      left -= amount;
+    }
+    enter_release(std::move(release), books);
+  }
+  for (const auto& part : charge.parts()) {
+    const auto& team = part.team();
+    auto credit = std::min(reductions[team], -books.balance(team, charge.currency()));
+    for (const auto* write_off : std::views::reverse(write_offs))
+      if (credit > 0 && write_off->parts(0).charges().empty())
+        credit -= release_old_write_off(*write_off, team, credit, cause, books);
+  }
+}
+
 void reverse_entry(const MoneyEntry& entry, const std::string& reason, bookkeeper& books) {
   if (entry.kind() == MoneyEntry::WRITE_OFF)
     cancel_partial_reversals(entry, books);
+  std::map<std::string, int64_t> reductions;
+  for (const auto& part : entry.parts())
+    reductions[part.team()] = part.amount();
   auto opposite = books.opposite_of(entry);
   opposite.set_title(reason);
   const auto reversal = books.enter(std::move(opposite));
-  if (books.head().allows(5))
-    release_write_offs(entry, reversal, books);
-  else
-    replace_write_offs(entry, books);
+  if (!books.head().allows(5))
+    return replace_write_offs(entry, books);
+  if (is_credit_note(entry))
+    return books.reverse_followers(entry);
+  const auto depends
+    = [&entry](const MoneyEntry& x) { return x.applies_to() == entry.entry() && is_in_force(x); };
+  for (const auto* dependent : books.entries_after(entry, depends)) {
+    if (is_credit_note(*dependent))
+      reductions[dependent->parts(0).team()] += entry_amount(*dependent);
+    auto follower = books.opposite_of(*dependent);
+    follower.set_follows(reversal);
+    books.enter(std::move(follower));
+  }
+  release_write_offs(entry, std::move(reductions), reversal, books);
 }
 
 } // namespace touchline::actors

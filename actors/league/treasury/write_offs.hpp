@@ -25,15 +25,15 @@ public:
   void divide_by_due_date(MoneyEntry& write_off, const ClubBalance& account);
 
 private:
-  struct team_charge {
+  struct open_charge {
     std::string team;
     uint32_t entry = 0;
     int64_t amount = 0;
   };
 
   void read_new_entries();
-  void sort_by_due_date(std::vector<team_charge>& charges) const;
-  std::vector<team_charge> unpaid_charges(const std::string& team, const std::string& currency);
+  void sort_by_due_date(std::vector<open_charge>& charges) const;
+  std::vector<open_charge> unpaid_charges(const std::string& team, const std::string& currency);
 
   const bookkeeper& books_;
   int read_ = 0;
@@ -41,7 +41,18 @@ private:
   std::map<std::pair<std::string, std::string>, std::map<uint32_t, int64_t>> amounts_;
 };
 
-/// Reverses an entry that is in force. A charge takes its part of any write-offs with it.
+/// How much of a team's share of a charge an entry settles by naming it. Negative for a reversal.
+int64_t named_amount(const MoneyEntry& entry, uint32_t charge, const std::string& team);
+
+/// Makes a part settle `amount` of a charge.
+void name_charge(MoneyEntry::Part& part, uint32_t charge, int64_t amount);
+
+/// Reverses the write-offs of a charge, as far as the entry `cause` has reduced each team's share.
+void release_write_offs(const MoneyEntry& charge, std::map<std::string, int64_t> reductions,
+                        uint32_t cause, bookkeeper& books);
+
+/// Reverses an entry that is in force. A charge takes its credit notes, any credit that was moved
+/// for it, and its part of any write-offs with it.
 void reverse_entry(const MoneyEntry& entry, const std::string& reason, bookkeeper& books);
 
 } // namespace touchline::actors

@@ -32,13 +32,14 @@ bool is_valid_reversal(const MoneyEntry& entry, const Treasury& records) {
             });
 }
 
-/// No more than a charge can be written off, and nothing once it is reversed.
+/// No more than a charge can be written off or credited, and nothing once it is reversed.
 void audit_write_offs(const Treasury& records, std::vector<std::string>& problems) {
   std::map<uint32_t, int64_t> written_off;
   for (const auto& entry : records.entries())
     for (const auto& part : entry.parts())
       for (const auto& charge : part.charges())
-        written_off[charge.entry()] -= charge.amount();
+        if (entry.kind() != MoneyEntry::PAYMENT)
+          written_off[charge.entry()] -= charge.amount();
   for (const auto& entry : records.entries())
     if (const auto at = written_off.find(entry.entry()); at != written_off.end()) {
       const auto most = actors::is_in_force(entry) ? actors::entry_amount(entry) : 0;

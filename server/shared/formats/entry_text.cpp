@@ -64,6 +64,11 @@ phrase money_entry_text(const MoneyEntry& entry, const Treasury& records,
     return with_detail(phrase("money.reversal", "Reversal of {document}",
                               {{"document", original_entry(entry, records).document()}}),
                        entry.title());
+  if (const auto* invoice = actors::find_entry(records, entry.applies_to());
+      invoice && actors::is_credit_note(entry))
+    return with_detail(phrase("money.credit-note", "Credit note for {document}",
+                              {{"document", invoice->document()}}),
+                       entry.title());
   if (entry.kind() == MoneyEntry::FEE)
     return entry.title();
   const bool is_reduction = entry.kind() == MoneyEntry::FINE && actors::entry_amount(entry) < 0;

@@ -119,6 +119,7 @@ std::vector<example> league_commands() {
      "pyramid: 'mon' all_teams: true title: 'Fee' amount { minor_units: 9 currency: 'GBP' }"},
     {"payment.record",
      "pyramid: 'mon' payments { team: 'ivy' amount { minor_units: 4 currency: 'GBP' } }"},
+    {"charge.reduce", "pyramid: 'mon' entry: 1 team: 'ivy'"},
     {"money.reverse", "pyramid: 'mon' entry: 1"},
     {"money.remind", "pyramid: 'mon'"},
     {"fine.decide", "pyramid: 'mon'"},

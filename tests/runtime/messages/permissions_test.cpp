@@ -398,6 +398,7 @@ const std::vector<expected_row> table{
   {"club.create", {league, nobody, nobody, nobody}},
   {"bank.preview", {league, nobody, nobody, nobody}},
   {"charge.create", {league, nobody, nobody, nobody}},
+  {"charge.reduce", {league, nobody, nobody, nobody}},
   {"fine.decide", {league, nobody, nobody, nobody}},
   {"money.balances", {league, nobody, nobody, nobody}},
   {"money.configure", {league, nobody, nobody, nobody}},

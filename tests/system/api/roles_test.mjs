@@ -45,6 +45,7 @@ const rights = rowsOf(`
   changes.get          pyramid  -        -         -        all
   bank.preview         pyramid  -        -         -        all
   charge.create        pyramid  -        -         -        all
+  charge.reduce        pyramid  -        -         -        all
   fine.decide          pyramid  -        -         -        all
   money.balances       pyramid  -        -         -        all
   money.configure      pyramid  -        -         -        all
@@ -430,6 +431,7 @@ function bodyOf(name, scope, n) {
     },
     'bank.preview': { currency: 'EUR', file: btoa('Date,Amount\n2022-08-01,5.00\n') },
     'charge.create': { all_teams: true, title: 'Fee', amount: { minor_units: n, currency: 'EUR' } },
+    'charge.reduce': { team: scope.team },
     'fine.decide': {},
     'money.configure': { settings: { payment_days: n % 100 } },
     'money.open': {},
