@@ -81,8 +81,8 @@ private:
     };
     const auto is_lost = [](const grid_outcome& x) {
       const auto& row = *x.row;
-      return !x.reason.empty() && !row.is_skipped && !league::is_bye(row[column::home])
-             && !league::is_bye(row[column::away])
+      return !x.reason.empty() && x.reason.code() != "file.played-later" && !row.is_skipped
+             && !league::is_bye(row[column::home]) && !league::is_bye(row[column::away])
              && (row.text.empty() || row.has_unread_value
                  || std::ranges::any_of(row[column::score], league::is_digit)
                  || league::read_written_day(row[column::date], league::placeholder_year));

@@ -194,8 +194,11 @@ private:
         season_.surplus_meetings.push_back(second.place);
       return false;
     }
+    const auto is_replayed = is_called_off(dropped) && kept.date > dropped.date;
     how_.skip_row(dropped.place,
-                  phrase("file.listed-twice", "The match is also listed in another row."));
+                  is_replayed
+                    ? phrase("file.played-later", "The match is listed again with its new date.")
+                    : phrase("file.listed-twice", "The match is also listed in another row."));
     return keeps_second;
   }
 

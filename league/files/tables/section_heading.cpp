@@ -21,6 +21,7 @@ using heading_words = std::span<const std::string_view>;
 constexpr known_words words_for_leagues{"league_headings"};
 constexpr known_words words_for_cups{"cup_headings"};
 constexpr known_words words_around_names{"around_names"};
+constexpr known_words words_for_no_matches{"no_matches"};
 
 // "3", "3." and "3rd", but not the beginning of "3.10.2026".
 bool is_small_number(std::string_view word) {
@@ -200,6 +201,16 @@ bool is_in_sentence(std::string_view name, std::string_view text) {
                                              }) > 1);
 }
 
+// "Cup weekend - no games" explains a gap in the dates, and heads no matches.
+bool announces_no_matches(std::string_view text) {
+  const auto words = name_words(text);
+  for (std::size_t i = 0; i < words.size(); ++i)
+    if (has_entry(words_for_no_matches, words[i])
+        || (i > 0 && has_entry(words_for_no_matches, words[i - 1] + words[i])))
+      return true;
+  return false;
+}
+
 void read_day(std::string_view text, int first_year, section_heading& into) {
   // "Fees due 30 September" heads no matches.
   if (const auto digit = text.find_first_of("0123456789");
@@ -238,7 +249,8 @@ section_heading read_section_heading(std::string_view text, int first_year) {
     return std::string{taken};
   };
   auto competition = competition_among(words);
-  if (!competition.empty() && is_in_sentence(text_between(competition), text))
+  if (!competition.empty()
+      && (is_in_sentence(text_between(competition), text) || announces_no_matches(text)))
     competition = {};
   out.round = take(round_among(words));
   out.competition = take(competition);
@@ -303,7 +315,7 @@ std::string competition_in(std::string_view title) {
 
 title_sort sort_of_title(std::string_view text) {
   const auto first = text.substr(0, end_of_part(text));
-  if (!is_valid_name(text) || is_remark(first))
+  if (!is_valid_name(text) || is_remark(first) || announces_no_matches(text))
     return title_sort::remark;
   const auto heading = read_section_heading(text, placeholder_year);
   const auto words = stage_words::words_of(text);

@@ -82,6 +82,19 @@ check('remarks are listed as ignored, and name neither rounds nor competitions',
   assert.match(importer.run('import', 'list.csv', '--preview').stdout, /^Round names: 'Week 1', 'Week 4'$/m);
 });
 
+check('a weekend without games starts no cup', preview => {
+  const [report, ...others] = preview([headings, ...autumn, 'Cup weekend - no games', ...spring]);
+  assert.deepEqual([summaryOf(report), others], ['list 2026: 4 teams, 12 matches, 12 results', []]);
+  assert.deepEqual(valuesOf(report, 'round'), ['']);
+  assert.match(noticeOf(report, 'text-ignored').text, /Cup weekend/);
+});
+
+check('a postponed match that was played later is not a third meeting', preview => {
+  const findingsWith = date => preview([headings, `${date};Ash;Bay;P-P`, ...autumn, ...spring.slice(0, 3)])[0].findings;
+  assert.deepEqual(findingsWith('2026-08-29'), []);
+  assert.match(JSON.stringify(findingsWith('2026-11-28')), /Teams meet 3 times/);
+});
+
 check('an unknown title names a round on request', preview => {
   const rows = [headings, 'Day 1', ...autumn.slice(0, 2), 'Day 2', ...autumn.slice(2, 4), 'Derby', ...autumn.slice(4)];
   const [report] = preview(rows);
