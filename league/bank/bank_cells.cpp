@@ -169,6 +169,16 @@ std::optional<written_day> read_date(std::string_view cell) {
   return read_written_day(cell, 0);
 }
 
+bool is_date_without_year(std::string_view cell) {
+  if (cell.size() > longest_value || read_amount(cell))
+    return false;
+  const auto words = name_words(cell);
+  if (words.empty() || words.size() > (read_weekday(words[0]) == 0 ? 2U : 3U))
+    return false;
+  const auto day = read_written_day(cell, placeholder_year);
+  return day && !day->has_year;
+}
+
 bool is_bank_word(std::string_view list, std::string_view cell) {
   return !cell.empty() && cell.size() <= longest_value
          && has_entry(known_words{list, "bank"}, joined_name(cell));

@@ -39,6 +39,9 @@ bool is_other_currency(const std::string& written, const std::string& code);
 /// A date with a year, or a spreadsheet's day number.
 std::optional<written_day> read_date(std::string_view cell);
 
+/// Whether a cell is only a day and a month, such as "14 Oct".
+bool is_date_without_year(std::string_view cell);
+
 /// Whether a cell is in a list of data/imports/bank.jsonc.
 bool is_bank_word(std::string_view list, std::string_view cell);
 

@@ -10,8 +10,10 @@
 #include <algorithm>
 #include <cstdint>
 #include <cstdlib>
+#include <iterator>
 #include <map>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <utility>
 
@@ -122,7 +124,7 @@ public:
     find_date();
     find_amount();
     if (out_.date >= out_.labels.size() || out_.amount >= out_.labels.size()
-        || out_.date == out_.amount)
+        || out_.date == out_.amount || out_.date == out_.balance)
       return tl::unexpected{
         bank_problem{phrase("bank.choose-columns",
                             "The columns of this statement were not recognised. Choose the column "
@@ -153,6 +155,27 @@ private:
     return 2 * count(column, read_amount) > body_.size() - count(column, is_blank);
   }
 
+  // A balance of 45,320.00 also reads as a spreadsheet's day number.
+  bool holds_money(std::size_t column) const {
+    const auto key = read_heading(out_.headings.at(column)).key;
+    const auto has_pence = [](std::string_view x) {
+      const auto amount = read_amount(x);
+      return amount && amount->fraction.size() == 2;
+    };
+    return is_bank_word("balance", key) || count(column, has_pence) == body_.size();
+  }
+
+  // The column that is meant to hold the dates, although none of them can be read.
+  std::size_t unreadable_dates() const {
+    for (const auto i : columns_headed(out_.headings, "date"))
+      if (count(i, is_blank) < body_.size())
+        return i;
+    for (std::size_t i = 0; i < out_.width; ++i)
+      if (2 * count(i, is_date_without_year) > body_.size())
+        return i;
+    return absent;
+  }
+
   void find_date() {
     if (options_.date_column > 0) {
       out_.date = static_cast<std::size_t>(options_.date_column - 1);
@@ -164,13 +187,17 @@ private:
       out_.date = dates.front();
       return;
     }
+    const auto unreadable = unreadable_dates();
     for (std::size_t i = 0; i < out_.width; ++i)
-      if (2 * count(i, read_date) > body_.size())
+      if (2 * count(i, read_date) > body_.size()
+          && (!is_numeric(i) || (unreadable == absent && !holds_money(i))))
         dates.push_back(i);
     // Sort codes, account numbers and descriptions can pass for dates.
     const auto is_full_date
       = [](std::string_view x) { return x.size() > 8 && is_digit(x[0]) && !read_amount(x); };
-    if (dates.size() == 1 || (!dates.empty() && count(dates.front(), is_full_date) > 0))
+    if (dates.empty())
+      out_.date = unreadable;
+    else if (dates.size() == 1 || count(dates.front(), is_full_date) > 0)
       out_.date = dates.front();
   }
 
@@ -294,6 +321,9 @@ private:
     }
     if (out_.texts.empty())
       out_.texts = others;
+    else
+      std::ranges::copy_if(others, std::back_inserter(out_.payers),
+                           [this](auto i) { return is_bank_word("payer", out_.headings.at(i)); });
   }
 
   const bank_options& options_;
@@ -302,6 +332,25 @@ private:
 };
 
 } // namespace
+
+std::vector<std::size_t> layout::all_texts() const {
+  auto out = payers;
+  out.insert(out.end(), texts.begin(), texts.end());
+  return out;
+}
+
+std::string layout::signature() const {
+  const auto name = [this](std::size_t i) {
+    return headings.at(i).empty() ? std::to_string(i) : joined_name(headings.at(i));
+  };
+  std::multiset<std::string> names;
+  for (const auto i : all_texts())
+    names.insert(name(i));
+  auto out = name(date);
+  for (const auto& x : names)
+    out += '|' + x;
+  return out;
+}
 
 bool is_heading_row(const table_row& row) {
   const auto has = [&row](std::string_view list) { return !columns_headed(row, list).empty(); };

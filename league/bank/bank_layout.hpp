@@ -30,8 +30,14 @@ struct layout {
   std::string stated_currency{}; ///< from the amount's heading or the rows above it
   std::vector<std::size_t> statuses{};
   std::vector<std::size_t> texts{};
+  std::vector<std::size_t> payers{};   ///< further texts, which release 0.4.0 did not read
   std::vector<std::size_t> comments{}; ///< text that can change between downloads
   std::vector<std::string> labels{};   ///< a heading or sample for each column
+
+  /// The payers and the texts, which together identify a transaction.
+  std::vector<std::size_t> all_texts() const;
+  /// As in bank_statement::layout.
+  std::string signature() const;
 };
 
 /// Whether a row has known headings for a date and an amount.

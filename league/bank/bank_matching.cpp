@@ -26,6 +26,11 @@ constexpr std::size_t largest_payer_tie = 32;
 // A reference has no more letters than this, and no more digits.
 constexpr std::size_t longest_reference_part = 12;
 
+// With two characters swapped, a shorter reference or name says too little. A longer name is rarely
+// typed in full.
+constexpr std::size_t shortest_misspelling = 5;
+constexpr std::size_t longest_misspelling = 32;
+
 // Runs of letters and runs of digits.
 word_list payment_words(std::string_view text) {
   auto plain = in_plain_letters(text);
@@ -63,7 +68,11 @@ public:
       for (const auto* list : {&payers[i].references, &payers[i].invoices})
         for (const auto& reference : *list)
           add_reference(reference, i);
+      for (const auto& reference : payers[i].references)
+        add_misspellings(payment_words(reference), i, true);
       for (const auto& name : payers[i].names) {
+        add_misspellings(payment_words(name), i, false);
+        add_misspellings(telling_words(name), i, false);
         add_name(payment_words(name), i, false);
         add_name(telling_words(name), i, true);
       }
@@ -74,27 +83,45 @@ public:
   }
 
   bank_match match(const bank_line& line) const {
-    const auto only = [](const payer_set& payers, bank_match::basis by) {
-      return payers.size() == 1 ? bank_match{by, *payers.begin()} : bank_match{};
-    };
     const auto words = payment_words(line.text);
-    if (const auto referred = by_reference(words); !referred.empty())
+    const auto referred = by_reference(words);
+    if (referred.size() == 1)
       return only(referred, bank_match::basis::reference);
-    const auto owed = amounts_.find(line.amount);
-    const payer_set nobody;
-    const auto& owing = owed == amounts_.end() ? nobody : owed->second;
-    auto [named, hinted] = by_name(words);
-    if (named.size() == 1)
-      return only(named, bank_match::basis::name);
-    auto& tied = named.empty() ? hinted : named;
-    if (tied.empty())
-      return only(owing, bank_match::basis::amount);
-    if (tied.size() <= largest_payer_tie)
-      std::erase_if(tied, [&owing](auto payer) { return !owing.contains(payer); });
-    return only(tied, bank_match::basis::name);
+    const auto names = by_name(words);
+    auto out = referred.empty() ? without_reference(words, names, line.amount) : bank_match{};
+    if (const auto& several = referred.empty() ? names.certain : referred; several.size() > 1)
+      out.several.assign(several.begin(), several.end());
+    return out;
   }
 
 private:
+  struct found_names {
+    payer_set named;
+    payer_set certain; // named in a way that fits no other payer
+    payer_set hinted;
+  };
+
+  static bank_match only(const payer_set& payers, bank_match::basis by) {
+    return payers.size() == 1 ? bank_match{by, *payers.begin()} : bank_match{};
+  }
+
+  bank_match without_reference(const word_list& words, const found_names& names,
+                               std::int64_t amount) const {
+    if (names.named.size() == 1)
+      return only(names.named, bank_match::basis::name);
+    const auto owed = amounts_.find(amount);
+    const payer_set nobody;
+    const auto& owing = owed == amounts_.end() ? nobody : owed->second;
+    auto tied = names.named.empty() ? names.hinted : names.named;
+    if (tied.size() <= largest_payer_tie)
+      std::erase_if(tied, [&owing](auto payer) { return !owing.contains(payer); });
+    if (tied.size() == 1 || !names.named.empty())
+      return only(tied, bank_match::basis::name);
+    if (const auto misspelt = by_spelling(words); !misspelt.empty())
+      return only(misspelt, bank_match::basis::spelling);
+    return names.hinted.empty() ? only(owing, bank_match::basis::amount) : bank_match{};
+  }
+
   struct name_owners {
     payer_set whole;
     payer_set cut;
@@ -129,6 +156,39 @@ private:
     }
     if (key.size() >= 3 && (!is_shortened || words.size() > 1))
       add_payer(names_[key].whole, payer);
+  }
+
+  // Any two characters of a reference may be swapped, but only neighbouring letters of a name.
+  void add_misspellings(const word_list& words, std::size_t payer, bool is_reference) {
+    std::string key;
+    for (const auto& word : words)
+      key += word;
+    if (key.size() < shortest_misspelling || key.size() > longest_misspelling)
+      return;
+    for (std::size_t i = 0; i < key.size(); ++i)
+      for (auto j = i + 1; j < key.size(); ++j) {
+        if (key[i] == key[j] || (!is_reference && (j > i + 1 || is_digit(key[j]))))
+          continue;
+        auto swapped = key;
+        std::swap(swapped[i], swapped[j]);
+        add_payer(misspellings_[swapped], payer);
+      }
+  }
+
+  payer_set by_spelling(const word_list& words) const {
+    payer_set out;
+    for (std::size_t first = 0; first < words.size(); ++first) {
+      std::string key;
+      for (auto last = first; last < words.size(); ++last) {
+        key += words[last];
+        const auto found = misspellings_.lower_bound(key);
+        if (found == misspellings_.end() || !found->first.starts_with(key))
+          break;
+        if (found->first == key)
+          out.insert(found->second.begin(), found->second.end());
+      }
+    }
+    return out;
   }
 
   // The letters before a number may be spaced out ("P A R K") or follow others ("REFPARK").
@@ -168,10 +228,9 @@ private:
     return out;
   }
 
-  // The payers that are named, and those that are hinted at. A name within a longer one is ignored.
-  std::pair<payer_set, payer_set> by_name(const word_list& words) const {
-    payer_set named;
-    payer_set hinted;
+  // A name within a longer one is ignored.
+  found_names by_name(const word_list& words) const {
+    found_names out;
     for (std::size_t first = 0, next = 0; first < words.size(); first = next) {
       next = first + 1;
       std::string key;
@@ -182,19 +241,22 @@ private:
         if (found == names_.end())
           break;
         const auto& owners = found->second;
-        hinted.insert(owners.hinted.begin(), owners.hinted.end());
+        out.hinted.insert(owners.hinted.begin(), owners.hinted.end());
         if (const auto& best = owners.whole.empty() ? owners.cut : owners.whole; !best.empty()) {
           longest = best;
           next = last + 1;
         }
       }
-      named.merge(longest);
+      if (longest.size() == 1)
+        out.certain.insert(*longest.begin());
+      out.named.merge(longest);
     }
-    return {named, hinted};
+    return out;
   }
 
   std::map<std::string, payer_set> references_;
   std::map<std::string, name_owners> names_; // has every beginning of every name
+  std::map<std::string, payer_set> misspellings_;
   std::map<std::int64_t, payer_set> amounts_;
 };
 

@@ -20,14 +20,16 @@ struct bank_payer {
 
 /// The suggestion for one transaction.
 struct bank_match {
-  enum class basis { none, reference, name, amount };
+  enum class basis { none, reference, name, amount, spelling };
 
   basis by = basis::none;
   std::size_t payer = 0; ///< an index into the payers, unless `by` is `none`
+  std::vector<std::size_t> several{}; ///< the payers, if the line clearly names more than one
 };
 
-/// Matches by reference or invoice number, then by name, then by an amount that only one payer
-/// owes. An ambiguous line has no match. Money paid out is never matched by its amount.
+/// Matches by reference or invoice number, then by name, then by a reference or name with two
+/// characters swapped, then by an amount that only one payer owes. An ambiguous line has no match.
+/// Money paid out is never matched by its amount.
 /// @returns one entry for each line
 std::vector<bank_match> match_bank_lines(const std::vector<bank_line>& lines,
                                          const std::vector<bank_payer>& payers);

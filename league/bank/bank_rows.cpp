@@ -88,7 +88,7 @@ bool is_summary(const table_row& row, const layout& columns, bool has_date) {
   const auto is_other_text = [&row](std::size_t i) {
     return row.at(i).size() > 1 && !is_summary_label(row.at(i)) && !read_amount(row.at(i));
   };
-  return (!has_date || std::ranges::none_of(columns.texts, is_other_text))
+  return (!has_date || std::ranges::none_of(columns.all_texts(), is_other_text))
          && std::ranges::any_of(row.cells, is_summary_label);
 }
 
@@ -191,6 +191,8 @@ phrase invalid_date(const table_row& row, std::size_t column) {
     return phrase("bank.missing-date",
                   "Line {line} has an amount but no date. Add the date, or delete the line.",
                   {{"line", row.number}});
+  if (is_date_without_year(row.at(column)))
+    return missing_year(row, column);
   return phrase(
     "bank.invalid-date",
     "{text} on line {line} is not a valid date. Correct it, or download the statement again.",
@@ -205,13 +207,17 @@ phrase invalid_amount(const table_row& row, std::size_t column) {
 }
 
 outcome<selection> select_transactions(std::span<const table_row> rows, const layout& columns,
-                                       const bank_options& options) {
+                                       const bank_options& options,
+                                       std::span<const std::size_t> totals) {
   selection out;
   std::map<row_kind, std::vector<std::size_t>> lines;
   for (const auto& written : rows) {
     auto row = written.number > columns.headings.number ? realigned(written, columns) : written;
-    const auto kind
-      = row.and_then([&](const table_row& x) { return kind_of_row(x, columns, options.currency); });
+    const auto kind = row.and_then([&](const table_row& x) -> outcome<row_kind> {
+      if (std::ranges::contains(totals, x.number))
+        return row_kind::summary;
+      return kind_of_row(x, columns, options.currency);
+    });
     if (!kind)
       return tl::unexpected{kind.error()};
     lines[*kind].push_back(written.number);

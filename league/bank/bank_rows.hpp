@@ -21,8 +21,10 @@ struct selection {
 };
 
 /// Refuses the statement if a row may be a transaction but cannot be read.
+/// @param totals lines that are known to be totals or balances, although they have no such label
 outcome<selection> select_transactions(std::span<const table_row> rows, const layout& columns,
-                                       const bank_options& options);
+                                       const bank_options& options,
+                                       std::span<const std::size_t> totals);
 
 /// "line 4" or "lines 4, 7, 9", shortened if there are many.
 phrase line_list(std::span<const std::size_t> lines);

@@ -6,9 +6,12 @@
 #include "league/bank/bank_rows.hpp"
 #include "league/bank/bank_table.hpp"
 #include "league/bank/bank_text.hpp"
+#include "league/bank/bank_totals.hpp"
+#include "league/bank/compatibility/former_identities.hpp"
 
 #include <algorithm>
 #include <map>
+#include <span>
 #include <utility>
 
 namespace touchline::league {
@@ -18,7 +21,7 @@ namespace {
 bank::outcome<bank_statement> statement_of(const bank::selection& selected,
                                            const bank::layout& columns,
                                            const bank_options& options) {
-  bank_statement out{.notes = selected.notes};
+  bank_statement out{.notes = selected.notes, .layout = columns.signature()};
   const auto& rows = selected.transactions;
   if (rows.empty())
     return out;
@@ -33,11 +36,13 @@ bank::outcome<bank_statement> statement_of(const bank::selection& selected,
     return std::ranges::lower_bound(selected.repeated_headings, line);
   };
   std::map<std::string, std::vector<std::size_t>> occurrences;
+  bank::former_identities former;
+  const auto texts = columns.all_texts();
   for (std::size_t i = 0; i < rows.size(); ++i) {
     bank_line line{rows[i].number, (*dates)[i], amounts->values[i],
-                   bank::transaction_text(rows[i], columns.texts, columns.comments)};
-    const auto key = line.date + '|' + std::to_string(line.amount) + '|'
-                     + bank::lasting_text(rows[i], columns.texts);
+                   bank::transaction_text(rows[i], texts, columns.comments)};
+    const auto key
+      = line.date + '|' + std::to_string(line.amount) + '|' + bank::lasting_text(rows[i], texts);
     auto& same = occurrences[key];
     same.push_back(line.line);
     if (section(same.front()) != section(line.line))
@@ -46,9 +51,30 @@ bank::outcome<bank_statement> statement_of(const bank::selection& selected,
                                   "overlapping statements. Import each statement separately.",
                                   {{"line", line.line}, {"first", same.front()}}));
     line.identity = key + '|' + std::to_string(same.size());
+    former.add(rows[i], columns, line);
     if (line.amount != 0)
       out.lines.push_back(std::move(line));
   }
+  out.possible_total = bank::find_possible_total(out.lines);
+  return out;
+}
+
+bank::outcome<bank_statement> read_statement_rows(std::span<const table_row> rows,
+                                                  const bank_options& options) {
+  const auto columns = bank::find_layout(rows, options);
+  if (!columns)
+    return tl::unexpected{columns.error()};
+  const auto convert = [&](const bank::selection& x) { return statement_of(x, *columns, options); };
+  const auto selected = bank::select_transactions(rows, *columns, options, {});
+  auto out = selected.and_then(convert);
+  if (out)
+    if (const auto totals = bank::find_totals(out->lines); !totals.empty())
+      out = bank::select_transactions(rows, *columns, options, totals).and_then(convert);
+  if (!out)
+    out.error().columns = columns->labels;
+  // The user may have chosen the wrong columns.
+  if (!selected && (options.date_column > 0 || options.amount_column > 0))
+    out.error().asks = bank_problem::question::columns;
   return out;
 }
 
@@ -56,20 +82,13 @@ bank::outcome<bank_statement> statement_of(const bank::selection& selected,
 
 tl::expected<bank_statement, bank_problem> read_bank_statement(std::string_view bytes,
                                                                const bank_options& options) {
-  const auto rows = bank::read_rows(bytes);
-  if (!rows)
-    return tl::unexpected{rows.error()};
-  const auto columns = bank::find_layout(*rows, options);
-  if (!columns)
-    return tl::unexpected{columns.error()};
-  const auto selected = bank::select_transactions(*rows, *columns, options);
-  auto out = selected.and_then(
-    [&](const bank::selection& x) { return statement_of(x, *columns, options); });
-  if (!out)
-    out.error().columns = columns->labels;
-  // The user may have chosen the wrong columns.
-  if (!selected && (options.date_column > 0 || options.amount_column > 0))
-    out.error().asks = bank_problem::question::columns;
+  const auto read
+    = [&options](const bank::statement_rows& x) { return read_statement_rows(x.rows, options); };
+  const auto table = bank::read_rows(bytes, bank::inner_quotes::repaired);
+  auto out = table.and_then(read);
+  if (out && table->were_quotes_repaired)
+    if (const auto former = bank::read_rows(bytes, bank::inner_quotes::unchanged).and_then(read))
+      bank::adopt_unrepaired_identities(*former, *out);
   return out;
 }
 

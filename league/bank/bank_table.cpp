@@ -1,6 +1,8 @@
 #include "league/bank/bank_table.hpp"
 
 #include "league/bank/bank_cells.hpp"
+#include "league/bank/bank_quotes.hpp"
+#include "league/files/file_text.hpp"
 #include "league/files/formats/open_document.hpp"
 #include "league/files/formats/separated_text.hpp"
 #include "league/files/formats/web_page.hpp"
@@ -10,6 +12,8 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <iterator>
+#include <ranges>
 #include <string>
 
 #include <unicode/unistr.h>
@@ -20,7 +24,34 @@ namespace {
 
 using table_rows = std::vector<table_row>;
 
-phrase no_transactions() {
+constexpr std::string_view bank_separators = "\t;|,";
+
+// So much of a text shows its separator and its format.
+constexpr std::size_t sample_bytes = 16'384;
+
+// The name of a format that banks offer beside CSV, or nothing.
+std::string_view unread_format(std::string_view text) {
+  text = text.substr(0, sample_bytes);
+  text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
+  const auto has_field
+    = [text](const std::string& tag) { return text.starts_with(tag) || text.contains('\n' + tag); };
+  if (text.starts_with('<') && text.contains("BkToCstmr"))
+    return "CAMT";
+  if (text.starts_with("OFXHEADER") || (text.starts_with('<') && text.contains("<OFX>")))
+    return "OFX";
+  if (has_field(":61:") || (has_field(":20:") && has_field(":25:")))
+    return "MT940";
+  return text.starts_with("!Type:") || text.starts_with("!Account") ? "QIF" : "";
+}
+
+// `rows` may show that only the year is missing.
+phrase no_transactions(const table_rows& rows) {
+  for (const auto& row : rows)
+    for (std::size_t i = 0; i < std::min(row.cells.size(), max_bank_columns); ++i)
+      if (is_date_without_year(row.at(i)) && std::ranges::any_of(row.cells, [](const auto& x) {
+            return read_amount(x).has_value();
+          }))
+        return missing_year(row, i);
   return phrase("bank.no-transactions",
                 "No row of this file has both a full date and an amount. Download the statement "
                 "from your bank as CSV, for a period with transactions.");
@@ -33,14 +64,23 @@ bool exceeds_limits(const table_rows& rows) {
          });
 }
 
+std::string quoted_text(std::string_view text, char separator, inner_quotes quotes) {
+  return quotes == inner_quotes::repaired ? with_inner_quotes_doubled(text, separator)
+                                          : std::string{text};
+}
+
+table_rows first_rows(std::string_view text, char separator, inner_quotes quotes) {
+  return separated_rows(quoted_text(text.substr(0, sample_bytes), separator, quotes), separator,
+                        true);
+}
+
 // Rows of equal width do not prove a separator here, because decimal commas give those too.
-char best_separator(std::string_view text) {
-  constexpr std::size_t sample_bytes = 16'384;
+char best_separator(std::string_view text, inner_quotes quotes) {
   auto best = '\0';
   std::ptrdiff_t most = 0;
-  for (const auto separator : {'\t', ';', '|', ','}) {
-    const auto count = std::ranges::count_if(
-      separated_rows(text.substr(0, sample_bytes), separator, true), resembles_transaction);
+  for (const auto separator : bank_separators) {
+    const auto count
+      = std::ranges::count_if(first_rows(text, separator, quotes), resembles_transaction);
     if (count > most) {
       most = count;
       best = separator;
@@ -50,8 +90,8 @@ char best_separator(std::string_view text) {
 }
 
 // A spreadsheet program that expects another separator saves each line as one quoted cell.
-std::string without_outer_quotes(const std::string& text) {
-  if (best_separator(text) != '\0')
+std::string without_outer_quotes(const std::string& text, inner_quotes quotes) {
+  if (best_separator(text, quotes) != '\0')
     return text;
   std::string inner;
   std::size_t number = 1;
@@ -79,40 +119,49 @@ tl::expected<plain_text, phrase> statement_text(std::string_view bytes) {
   return plain;
 }
 
-outcome<table_rows> rows_of_text(const std::string& text) {
-  const auto separator = best_separator(text);
-  if (separator == '\0')
-    return refusal(no_transactions());
+outcome<statement_rows> rows_of_text(const std::string& written, inner_quotes quotes) {
+  const auto separator = best_separator(written, quotes);
+  if (separator == '\0') {
+    table_rows readings;
+    for (const auto x : bank_separators)
+      std::ranges::move(first_rows(written, x, quotes), std::back_inserter(readings));
+    return refusal(no_transactions(readings));
+  }
+  const auto text = quoted_text(written, separator, quotes);
   auto rows = separated_rows(text, separator, true);
   if (exceeds_limits(rows))
     return refusal(statement_too_large());
   const auto count = std::ranges::count_if(rows, resembles_transaction);
   if (count == 0)
-    return refusal(no_transactions());
+    return refusal(no_transactions({}));
   // Two stray quotes would hide the transactions between them in one cell.
   const auto lines = separated_rows(text, separator, false);
   if (lines.size() > rows.size() && std::ranges::count_if(lines, resembles_transaction) > count) {
     const auto open = std::ranges::find_if(lines, [](const table_row& line) {
-      std::ptrdiff_t quotes = 0;
+      std::ptrdiff_t marks = 0;
       for (const auto& cell : line.cells)
-        quotes += std::ranges::count(cell, '"');
-      return quotes % 2 != 0;
+        marks += std::ranges::count(cell, '"');
+      return marks % 2 != 0;
     });
     return refusal(phrase("bank.open-quote",
                           "Line {line} has a quotation mark that is not closed. Remove it, or "
                           "download the statement again.",
                           {{"line", open == lines.end() ? 1 : open->number}}));
   }
-  return rows;
+  return statement_rows{std::move(rows), text != written};
 }
 
-outcome<table_rows> rows_of_sheets(std::vector<text_table> sheets) {
+outcome<statement_rows> rows_of_sheets(std::vector<text_table> sheets) {
+  table_rows beginnings;
+  for (const auto& sheet : sheets)
+    std::ranges::copy(sheet.rows | std::views::take(max_heading_rows),
+                      std::back_inserter(beginnings));
   std::erase_if(sheets, [](const text_table& x) {
     return x.is_hidden
            || (!exceeds_limits(x.rows) && std::ranges::none_of(x.rows, resembles_transaction));
   });
   if (sheets.empty())
-    return refusal(no_transactions());
+    return refusal(no_transactions(beginnings));
   if (sheets.size() > 1)
     return refusal(phrase(
       "bank.several-sheets",
@@ -125,7 +174,7 @@ outcome<table_rows> rows_of_sheets(std::vector<text_table> sheets) {
     width = std::max(width, row.cells.size());
   for (auto& row : rows)
     row.cells.resize(width);
-  return rows;
+  return statement_rows{std::move(rows)};
 }
 
 } // namespace
@@ -136,6 +185,13 @@ phrase statement_too_large() {
     "A statement can have at most {lines} transactions, {columns} columns and {size} MiB. Download "
     "a shorter period.",
     {{"lines", max_bank_lines}, {"columns", max_bank_columns}, {"size", max_bank_bytes >> 20U}});
+}
+
+phrase missing_year(const table_row& row, std::size_t column) {
+  return phrase("bank.missing-year",
+                "The date {text} on line {line} has no year. Add the year to each date, or "
+                "download the statement with full dates.",
+                {{"text", in_quotes(row.at(column))}, {"line", row.number}});
 }
 
 bool resembles_transaction(const table_row& row) {
@@ -149,7 +205,7 @@ bool resembles_transaction(const table_row& row) {
   return has_date && has_amount;
 }
 
-outcome<table_rows> read_rows(std::string_view bytes) {
+outcome<statement_rows> read_rows(std::string_view bytes, inner_quotes quotes) {
   if (bytes.size() > max_bank_bytes)
     return refusal(statement_too_large());
   if (is_workbook(bytes)) {
@@ -160,13 +216,18 @@ outcome<table_rows> read_rows(std::string_view bytes) {
     return sheets ? rows_of_sheets(std::move(*sheets)) : refusal(sheets.error());
   }
   const auto plain = statement_text(bytes);
+  if (const auto format = unread_format(plain ? plain->text : bytes); !format.empty())
+    return refusal(phrase("bank.unread-format",
+                          "This statement is in the {format} format, which cannot be read. "
+                          "Download it from your bank as CSV or XLSX.",
+                          {{"format", std::string{format}}}));
   if (!plain)
     return refusal(plain.error());
   if (is_web_page(plain->text)) {
     auto page = read_web_page(plain->text);
     return page ? rows_of_sheets(std::move(page->tables)) : refusal(page.error());
   }
-  return rows_of_text(without_outer_quotes(plain->text));
+  return rows_of_text(without_outer_quotes(plain->text, quotes), quotes);
 }
 
 } // namespace touchline::league::bank

@@ -26,10 +26,22 @@ inline tl::unexpected<bank_problem> refusal(phrase text, bank_problem::question 
 /// The statement exceeds one of its limits.
 phrase statement_too_large();
 
+/// The date in this column has no year.
+phrase missing_year(const table_row& row, std::size_t column);
+
 /// Whether a row has a date in one cell and a number in another.
 bool resembles_transaction(const table_row& row);
 
-/// The rows of the file, of which at least one resembles a transaction.
-outcome<std::vector<table_row>> read_rows(std::string_view bytes);
+/// What happens to quotation marks that are not doubled within a quoted cell.
+enum class inner_quotes { repaired, unchanged };
+
+/// The rows of a file, of which at least one resembles a transaction.
+struct statement_rows {
+  std::vector<table_row> rows{};
+  bool were_quotes_repaired = false;
+};
+
+/// Refuses the banks' own formats, such as CAMT, by name.
+outcome<statement_rows> read_rows(std::string_view bytes, inner_quotes quotes);
 
 } // namespace touchline::league::bank

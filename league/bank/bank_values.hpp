@@ -41,12 +41,19 @@ struct bank_line {
   /// The same in every overlapping or re-saved statement with these columns, in either sort order.
   /// Identical payments on one day are numbered. It contains names, so store only its hash.
   std::string identity{};
+  /// Its identity in release 0.4.0, which read fewer payers' columns and no quotes within quotes.
+  /// The part after the last `|` numbers identical payments.
+  std::string former_identity{};
+  /// The same if that release took the balance for the date. Empty if it could not have.
+  std::string misdated_identity{};
 };
 
 /// The transactions, in the file's order.
 struct bank_statement {
   std::vector<bank_line> lines{};
   std::vector<phrase> notes{}; ///< which rows were left out, and why
+  std::string layout{};        ///< the same for all statements with these date and text columns
+  std::size_t possible_total = 0; ///< a last line that equals the other money received, or 0
 };
 
 /// Why a statement was not read.

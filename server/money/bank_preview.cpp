@@ -1,47 +1,16 @@
 #include "server/money/bank_preview.hpp"
 
-#include "actors/league/calendar.hpp"
 #include "league/bank/bank_matching.hpp"
 #include "league/files/formats/currency.hpp"
-#include "server/shared/formats/digest.hpp"
+#include "server/money/bank_records.hpp"
+#include "server/money/recorded_lines.hpp"
 #include "server/shared/formats/entry_text.hpp"
 
 #include <algorithm>
-#include <chrono>
-#include <iterator>
-#include <map>
 
 namespace touchline::server {
 
 namespace {
-
-/// In the order of `accounts.all()`. The first amount is the balance.
-std::vector<league::bank_payer> payers_of(const league_money& money,
-                                          const actors::club_accounts& accounts) {
-  std::map<std::string, std::vector<std::string>> references;
-  for (const auto& team : money.records.teams()) {
-    references[team.team()].assign(team.former_references().begin(),
-                                   team.former_references().end());
-    references[team.team()].push_back(team.reference());
-  }
-  std::vector<league::bank_payer> out;
-  for (const auto& statement : accounts.statements(money.currency, money.today)) {
-    auto& payer = out.emplace_back();
-    payer.names.push_back(statement.club().name());
-    payer.amounts.push_back(statement.club().balance());
-    for (const auto& team : statement.club().teams()) {
-      payer.names.push_back(team.name());
-      std::ranges::copy(references[team.team()], std::back_inserter(payer.references));
-    }
-    for (const auto& line : statement.lines()) {
-      if (!line.entry().due().empty())
-        payer.invoices.push_back(line.entry().document());
-      if (line.unpaid() > 0)
-        payer.amounts.push_back(line.unpaid());
-    }
-  }
-  return out;
-}
 
 BankMatches::Outcome outcome_of_basis(league::bank_match::basis by) {
   using enum league::bank_match::basis;
@@ -49,79 +18,29 @@ BankMatches::Outcome outcome_of_basis(league::bank_match::basis by) {
     return BankMatches::BY_REFERENCE;
   if (by == name)
     return BankMatches::BY_NAME;
+  if (by == spelling)
+    return BankMatches::BY_SPELLING;
   return by == amount ? BankMatches::BY_AMOUNT : BankMatches::UNMATCHED;
 }
 
-bool names_payer(const BankMatches::Line& line) {
-  return line.outcome() == BankMatches::BY_REFERENCE || line.outcome() == BankMatches::BY_NAME;
+money_period period_of(const league::bank_statement& statement) {
+  if (statement.lines.empty())
+    return {};
+  const auto [first, last] = std::ranges::minmax(statement.lines, {}, &league::bank_line::date);
+  return {first.date, last.date};
 }
 
-std::string date_plus_days(const std::string& date, int days) {
-  const auto day = actors::parse_date(date);
-  return day ? actors::to_text(
-           std::chrono::year_month_day{std::chrono::sys_days{*day} + std::chrono::days{days}})
-             : date;
-}
-
-/// Payments by amount and date.
-using payment_index = std::multimap<std::pair<int64_t, std::string>, const MoneyEntry*>;
-
-/// Marks the lines that an earlier statement had, and returns the other recorded payments.
-payment_index mark_recorded_lines(const league_money& money, const actors::club_accounts& accounts,
-                                  BankMatches& matches) {
-  std::map<std::string, BankMatches::Line*> lines;
-  for (auto& line : *matches.mutable_lines())
-    lines[line.bank_line()] = &line;
-  for (const auto& team : money.records.teams())
-    for (const auto& known : team.former_bank_lines())
-      if (const auto at = lines.find(known); at != lines.end()) {
-        at->second->set_outcome(BankMatches::RECORDED);
-        at->second->set_team(accounts.find(team.team())->team());
-      }
-  payment_index others;
-  for (const auto& entry : money.records.entries()) {
-    if (entry.kind() != MoneyEntry::PAYMENT || entry.reverses() != 0 || entry.reversed_by() != 0)
-      continue;
-    if (const auto at = lines.find(entry.bank_line()); at != lines.end()) {
-      at->second->set_outcome(BankMatches::RECORDED);
-      at->second->set_document(entry.document());
-      at->second->set_team(accounts.find(entry.parts(0).team())->team());
-    } else if (entry.currency() == money.currency) {
-      others.emplace(std::pair{-actors::entry_amount(entry), entry.date()}, &entry);
-    }
-  }
-  return others;
-}
-
-/// Finds payments that were recorded by hand, or from a statement with other columns. Each explains
-/// one line at most, and lines with a known payer choose first.
-void mark_similar_lines(payment_index recorded, const actors::club_accounts& accounts,
-                        BankMatches& matches) {
-  // A statement's booking and value dates can differ by a long weekend.
-  constexpr int bank_date_days = 4;
-  for (const bool has_payer : {true, false})
-    for (auto& line : *matches.mutable_lines()) {
-      const bool is_named = names_payer(line);
-      if (line.outcome() == BankMatches::RECORDED || !line.document().empty()
-          || is_named != has_payer)
-        continue;
-      const auto shifted = [&line](int days) {
-        return std::pair{line.amount().minor_units(), date_plus_days(line.date(), days)};
-      };
-      const auto first = shifted(-bank_date_days);
-      const auto last = shifted(bank_date_days);
-      const auto end = recorded.upper_bound(shifted(similar_payment_days));
-      const auto at = std::find_if(
-        recorded.lower_bound(shifted(-similar_payment_days)), end, [&](auto& x) {
-          return (x.second->bank_line().empty() || (x.first >= first && x.first <= last))
-                 && (!is_named || accounts.find(x.second->parts(0).team())->team() == line.team());
-        });
-      if (at == end)
-        continue;
-      line.set_outcome(BankMatches::POSSIBLY_RECORDED);
-      line.set_document(at->second->document());
-      recorded.erase(at);
-    }
+/// A line that equals all other money received may be their total, unless it names a club.
+void doubt_total(BankMatches::Line& line, BankMatches& out) {
+  if (names_payer(line) || !line.teams().empty())
+    return;
+  line.set_outcome(BankMatches::UNMATCHED);
+  line.clear_team();
+  set_translatable_text(*out.add_notes(),
+                        phrase("money.possible-total",
+                               "Line {line} equals the sum of the other payments. Do not record it "
+                               "if it is a total.",
+                               {{"line", line.line()}}));
 }
 
 /// Withdraws the matches that would put a club in credit, or that another club's name contradicts.
@@ -196,6 +115,7 @@ tl::expected<BankMatches, phrase> preview_bank_statement(const BankPreview& requ
     return question_of(read.error());
   const actors::club_accounts accounts{money.records, money.directory};
   const auto payers = payers_of(money, accounts);
+  const auto period = period_of(*read);
   remove_outgoing_lines(payers, *read);
   BankMatches out;
   for (const auto& note : read->notes)
@@ -210,12 +130,15 @@ tl::expected<BankMatches, phrase> preview_bank_statement(const BankPreview& requ
     line.mutable_amount()->set_currency(money.currency);
     line.mutable_amount()->set_minor_units(x.amount);
     line.set_text(x.text);
-    line.set_bank_line(digest_of(x.identity));
     line.set_outcome(outcome_of_basis(matches[i].by));
     if (line.outcome() != BankMatches::UNMATCHED)
       line.set_team(accounts.all()[matches[i].payer].team());
+    for (const auto payer : matches[i].several)
+      line.add_teams(accounts.all()[payer].team());
+    if (x.line == read->possible_total)
+      doubt_total(line, out);
   }
-  mark_similar_lines(mark_recorded_lines(money, accounts, out), accounts, out);
+  mark_recorded_lines(*read, period, recorded_payments(money, accounts), out);
   mark_doubtful_lines(read->lines, matches, payers, out);
   return out;
 }

@@ -1,15 +1,14 @@
 // Imports a bank statement: the server suggests a club for each payment, and the treasurer confirms.
-import { checkField, confirmation, hint, pair, problem, rowList, selectField } from '../components/controls.js';
-import { Component, div, el, h2, input, label, p, section, span, strong } from '../components/elements.js';
+import { confirmation, hint, pair, problem, rowList, selectField } from '../components/controls.js';
+import { Component, el, h2, input, label, p, section, span } from '../components/elements.js';
 import { phraseText } from '../components/phrases.js';
-import { exactMoney } from '../shared/money_words.js';
-import { birthday } from '../shared/words.js';
 import { Form } from '../signed_in/forms.js';
 import { ask, send } from '../signed_in/outbox.js';
+import { lineFields, paymentsOf, proposedLine, unassigned } from './bank_line.js';
 import { currencyOf, moneyPath } from './money_data.js';
 import { texts as all } from './texts/treasury.js';
 
-/** @typedef {Api.BankMatches_Line & {isTicked: boolean}} Line */
+/** @typedef {import('./bank_line.js').Line} Line */
 /** @typedef {{where: import('../shared/route.js').Where, balances: Api.ClubBalances}} Properties */
 
 const texts = all.bank;
@@ -27,65 +26,39 @@ class Matches extends Component {
     super(properties);
     const lines = this.props.matches.lines.filter(x => x.outcome !== 'RECORDED');
     /** @type {{lines: Line[]}} */
-    this.state = { lines: lines.map(x => ({ ...x, isTicked: ['BY_REFERENCE', 'BY_NAME'].includes(x.outcome) })) };
-  }
-
-  /**
-   * @param {Line} line
-   * @param {string[][]} options
-   */
-  lineFields(line, options) {
-    const change = changes =>
-      this.setState({ lines: this.state.lines.map(x => (x === line ? { ...x, ...changes } : x)) });
-    const words = span(
-      {},
-      strong({}, exactMoney(line.amount)),
-      ` · ${birthday(line.date)}`,
-      span({ class: 'reference' }, line.text)
-    );
-    return div(
-      { class: 'bank-line' },
-      checkField({
-        label: words,
-        name: `line-${line.line}`,
-        value: line.isTicked,
-        change: isTicked => change({ isTicked })
-      }),
-      selectField({
-        label: line.document ? texts.possiblyRecorded(line.document) : texts.outcomes[line.outcome],
-        name: `club-${line.line}`,
-        value: line.team,
-        required: line.isTicked,
-        options,
-        change: team => change({ team, isTicked: Boolean(team) })
-      })
-    );
+    this.state = { lines: lines.map(x => proposedLine(x, this.props.balances.clubs)) };
   }
 
   /** @param {this['props']} properties */
   render({ where, balances, matches, done }) {
     const { lines } = this.state;
     const known = matches.lines.length - lines.length;
-    const payments = lines
-      .filter(x => x.isTicked)
-      .map(({ team, amount, date, bank_line }) => ({ team, amount, date, bank_line }));
+    const ticked = lines.filter(x => x.isTicked);
+    const payments = ticked.flatMap(paymentsOf);
     const clubs = balances.clubs.map(x => [x.team, x.name]).sort((x, y) => x[1].localeCompare(y[1]));
     const options = [['', texts.noClub], ...clubs];
     const submit = texts.record(payments.length);
-    const save = () =>
-      send({ method: 'POST', path: `${moneyPath(where)}/payments`, body: { payments }, label: submit });
+    const save = () => {
+      const excessive = ticked.find(x => unassigned(x) < 0);
+      return excessive
+        ? { ok: false, body: { detail: texts.reduceShares(excessive.text) } }
+        : send({ method: 'POST', path: `${moneyPath(where)}/payments`, body: { payments }, label: submit });
+    };
+    const fieldsOf = line =>
+      lineFields(line, {
+        options,
+        clubs: balances.clubs,
+        change: changes => this.setState({ lines: this.state.lines.map(x => (x === line ? { ...x, ...changes } : x)) })
+      });
+    const saved = reply => done(texts.recorded(reply.entries.filter(x => x.kind === 'PAYMENT').length));
     return [
       known > 0 && p({}, texts.alreadyRecorded(known)),
       lines.length === 0
         ? p({ role: 'status' }, texts.nothingNew)
         : el(
             Form,
-            { submit, save, done: reply => done(texts.recorded(reply.entries.length)), cancel: done },
-            rowList(
-              lines,
-              x => this.lineFields(x, options),
-              x => x.bank_line
-            )
+            { submit, save, done: saved, cancel: done },
+            rowList(lines, fieldsOf, x => x.bank_line)
           )
     ];
   }

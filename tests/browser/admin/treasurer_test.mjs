@@ -15,14 +15,14 @@ let page;
 
 const sees = (text, on = page) => on.locator('main').getByText(text).first().waitFor();
 
-async function signedIn(name) {
+async function signedIn(name, { key } = league) {
   const phone = await browser.open({ viewport: sizes.phone });
   phone.expectsRefusals = true;
   await phone.goto(`${site.base}/#/account`);
-  await phone.fill('input[name=account]', `${league.key}/${name}`);
+  await phone.fill('input[name=account]', `${key}/${name}`);
   await phone.fill('input[name=password]', password);
   await phone.keyboard.press('Enter');
-  await phone.waitForSelector(`a[data-account="${league.key}/${name}"]`);
+  await phone.waitForSelector(`a[data-account="${key}/${name}"]`);
   return phone;
 }
 
@@ -102,6 +102,37 @@ test('only the ticked lines of a bank statement are recorded', async () => {
   await page.setInputFiles('input[type=file]', file);
   await sees('Already recorded: 2 payments.');
   assert.equal((await league.owed()).Cove, 65);
+});
+
+test('a line is split between clubs, and a reversed or misspelt one is not ticked', async () => {
+  const taps = new Taps(page);
+  const other = await MoneyLeague.open(site);
+  await other.charge(120);
+  const rows = ['PARISH COUNCIL DALE AND GLEN,240.00', 'ASHFROD FC,50.00', 'CHEQUE HOLT,120.00', 'BAY FC,120.00'];
+  const buffer = Buffer.from(['Date,Description,Amount', ...rows.map(x => `${inDays(-1)},${x}`)].join('\n'));
+  const { lines } = await other.send('POST', `${other.money}/bank-statement`, { file: buffer.toString('base64') });
+  await other.reverse((await other.pay('holt', 120, { bank_line: lines[2].bank_line })).entry);
+  await addAccount(site, 'op', `${other.key}/tess`, 'VIEWER', { duties: ['treasurer'] });
+  taps.page = await signedIn('tess', other);
+  await taps.tap('Bank');
+  await taps.page.setInputFiles('input[type=file]', { name: 'bank.csv', mimeType: 'text/csv', buffer });
+  await sees('REC-0001 was reversed by ADJ-0001', taps.page);
+  await sees('The reference or name is similar', taps.page);
+  await sees('Record 1 payment', taps.page);
+  await taps.tick('line-2');
+  await taps.tap('Split line 5 between clubs');
+  await taps.choose('club-5-2', 'Cove');
+  await taps.fill('share-5-2', 20);
+  await taps.tap('Record 4 payments');
+  await sees('The shares of “BAY FC” are more than the payment.', taps.page);
+  await taps.fill('share-5-1', 90);
+  await sees('£10.00 has no club', taps.page);
+  await checkBothSizes('bank-split', taps.page);
+  await taps.tap('Record 4 payments');
+  await sees('Recorded 4 payments.', taps.page);
+  assert.deepEqual(await other.owed(), { Ashford: 240, Bay: 30, Cove: 100, Fir: 120, Holt: 120 });
+  await taps.page.setInputFiles('input[type=file]', { name: 'bank.csv', mimeType: 'text/csv', buffer });
+  await sees('Tick it to record the remaining £10.00', taps.page);
 });
 
 test('the treasurer sets the tariff and the bank details, approves a fine and downloads the year', async () => {

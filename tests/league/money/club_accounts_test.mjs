@@ -164,7 +164,7 @@ test('overlapping bank statements record nothing twice', async () => {
   assert.deepEqual(await x.owed(), { Ashford: 140, Bay: 120, Fir: 120, Glen: 120 });
   assert.equal(outcomes(await preview([`14.09.2026;FASTER PAYMENT ${reference};;100,00`])), 'POSSIBLY_RECORDED');
   await x.reverse(entries[0].entry);
-  assert.equal(outcomes(await preview(rows.slice(0, 1))), 'BY_REFERENCE');
+  assert.equal(outcomes(await preview(rows.slice(0, 1))), 'REVERSED');
 });
 
 const previewOf = (league, ...rows) =>

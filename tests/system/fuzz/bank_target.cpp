@@ -29,6 +29,7 @@ void take(std::string_view input) {
     must(x.line > 0 && x.date.size() == 10 && x.amount != 0, "a transaction is complete");
     must(x.text.size() <= league::max_bank_text_bytes, "a text is within its limit");
     must(identities.insert(x.identity).second, "identities differ");
+    must(x.former_identity.starts_with(x.date), "a transaction has a former identity");
   }
   const std::vector<league::bank_payer> payers{
     {{"ASH107"}, {"INV-0012"}, {"Ash Rovers FC"}, {12'000}},
@@ -46,6 +47,13 @@ std::vector<std::string> seeds() {
               "Rovers;1.200;H;EUR;\n15.09.26;Stadt;3,50;S;EUR;\n16.09.26;Bay;1,-;H;CHF;offen\n"),
     chosen(1, "04/09/26,inv 12,,5,15\n05/09/26,Pitch,3,,12\n06/09/26,Ash,,7,19\n"),
     chosen(0, "Date\tAmount (EUR)\tFee\tNotes\n46279\t(1'200.50)\t1\tx\n15 Sep 2026\t+7\t\t108\n"),
+    chosen(0, "\"Date\",\"Remitter\",\"Memo\",\"Amount\",\"Balance\"\n"
+              "\"2026-10-13\",\"UAB \"Ash\"\",\"\"AHS107\", fee\",\"120.00\",\"45320.00\"\n"),
+    chosen(0, "Date,Details,Amount,Balance\n13 Oct,Fee,-50.00,45200.00\n14 Oct,Ash,120,45320.00\n"),
+    chosen(0, "Date,Memo,Amount\n2026-10-01,Stanje,900\n2026-10-13,Ash Rovers Ash Royals,120\n"
+              "2026-10-14,Hall,-30\n2026-10-31,Promet,-30\n2026-10-31,Promet,120\n"
+              "2026-10-31,Stanje,990\n"),
+    chosen(0, ":20:START\n:25:1/1\n:61:2610131013C120,00NTRF\n"),
     chosen(0, "<html><table><tr><th>Date<th>Amount<tr><td>2026-09-14<td>-5</table></html>")};
 }
 
