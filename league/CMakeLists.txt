@@ -28,6 +28,28 @@ std::span<const std::string_view> touchline::league::import_data_files() {
 }
 ]])
 
-touchline_library(league HEADERS standard LEVEL warm GENERATED ${CMAKE_CURRENT_BINARY_DIR}/import_data_files.cpp
+# The server and the page have one table of the currencies' decimals.
+set(decimals_table ${PROJECT_SOURCE_DIR}/web/shared/currency_decimals.js)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${decimals_table})
+file(STRINGS ${decimals_table} decimals REGEX "^  [A-Z][A-Z][A-Z]: [0-4],?$")
+if(NOT decimals)
+  message(FATAL_ERROR "${decimals_table} must have a line such as \"  JPY: 0,\" for each currency.")
+endif()
+list(TRANSFORM decimals REPLACE "^  (...): (.),?$" "{\"\\1\", \\2}")
+list(JOIN decimals ", " decimals)
+file(CONFIGURE OUTPUT currency_decimals.cpp @ONLY CONTENT [[
+// Made of web/shared/currency_decimals.js by league/CMakeLists.txt.
+#include "league/files/formats/currency.hpp"
+int touchline::league::currency_decimals(std::string_view currency) {
+  static constexpr struct { std::string_view code; int decimals; } table[] = {@decimals@};
+  for (const auto& row : table)
+    if (row.code == currency)
+      return row.decimals;
+  return 2;
+}
+]])
+
+touchline_library(league HEADERS standard LEVEL warm
+  GENERATED ${CMAKE_CURRENT_BINARY_DIR}/import_data_files.cpp ${CMAKE_CURRENT_BINARY_DIR}/currency_decimals.cpp
   LINKS touchline_text tl::expected nlohmann_json::nlohmann_json pugixml::pugixml PkgConfig::icu PkgConfig::libzip PkgConfig::libxml2
     ${TOUCHLINE_CSV_LIBRARY})

@@ -1,5 +1,6 @@
 #include "server/money/league_money.hpp"
 
+#include "actors/league/compatibility/old_decimals.hpp"
 #include "server/shared/formats/entry_text.hpp"
 
 #include <algorithm>
@@ -46,6 +47,8 @@ ClubBalances list_balances(const league_money& money) {
   out.set_currency(money.currency);
   for (const auto& currency : actors::currencies_of(money.records))
     out.add_currencies(currency);
+  for (const auto& currency : actors::currencies_to_check(money.records))
+    out.add_currencies_to_check(currency);
   out.set_date(money.today);
   *out.mutable_settings() = actors::money_settings_of(money.records);
   out.set_needs_opening(has_unopened_teams(money));

@@ -6,10 +6,11 @@ import { audienceNote } from '../signed_in/audience.js';
 import { sendsMail } from '../signed_in/catalogue.js';
 import { playedField } from '../signed_in/match_played.js';
 import { hintsOf, inOrder, isAsked, isNeeded, partnerOf, scoredMatchAwarded } from './form_hints.js';
+import { amountField } from '../signed_in/amounts.js';
 import { texts } from '../signed_in/texts/office.js';
 import { positionNames } from '../shared/words.js';
 import { isGiven, nameOfChoice, nameOfField } from './names.js';
-import { currencies, isAmount, isFilled } from './values.js';
+import { currencies, currencyIn, isAmount, isFilled } from './values.js';
 
 /** @typedef {import('../signed_in/operations.js').Field} Field */
 
@@ -35,9 +36,6 @@ import { currencies, isAmount, isFilled } from './values.js';
 
 const dateFields = new Set(['date', 'start', 'end', 'date_of_birth']);
 const teamFields = new Set(['team', 'home', 'away', 'from_team', 'to_team', 'with', 'duplicate']);
-
-/** Allows no thousands separator, because "1,000" would be read as 1. */
-const amountInput = { inputmode: 'decimal', pattern: '[0-9]+([.,][0-9]{1,2})?', title: texts.form.amount };
 
 /**
  * @param {Record<string, any>} values
@@ -98,9 +96,9 @@ function pointsField({ name, label, value = '', change }) {
 const moneyField = ({ form, path, control }) =>
   div(
     { class: 'money-field', key: control.name },
-    textField({
+    amountField({
       ...control,
-      ...amountInput,
+      currency: control.value.currency,
       value: control.value.amount ?? '',
       change: amount => form.set([...path, 'amount'], amount)
     }),
@@ -108,7 +106,7 @@ const moneyField = ({ form, path, control }) =>
       label: texts.form.currency,
       name: control.name + '.currency',
       value: control.value.currency ?? currencies[0],
-      options: currencies.map(x => [x, x]),
+      options: [...new Set([...currencies, control.value.currency ?? currencies[0]])].map(x => [x, x]),
       change: currency => form.set([...path, 'currency'], currency)
     })
   );
@@ -220,7 +218,7 @@ function controlOf(form, field, path) {
     'aria-invalid': wrongField && name.endsWith(wrongField) ? 'true' : undefined,
     change: value => form.set(path, value)
   };
-  if (isAmount(field)) return textField({ ...control, ...amountInput });
+  if (isAmount(field)) return amountField({ ...control, currency: currencyIn(form.values) });
   const slot = { form, field, path, control };
   const known = knownValues(slot);
   if (!known) return controlsByKind[field.kind](slot);

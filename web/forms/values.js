@@ -1,4 +1,5 @@
 // Converts between a message's fields and the values of its form.
+import { fromMinorUnits, toMinorUnits } from '../signed_in/amounts.js';
 
 /** @typedef {import('../signed_in/operations.js').Field} Field */
 
@@ -30,34 +31,45 @@ function pruned(value) {
 }
 
 export const isAmount = field => field.name.endsWith('minor_units');
-const minorOf = amount => String(Math.round(Number(String(amount).replace(',', '.')) * 100));
+
+/**
+ * The currency of the first sum of money among some values. Their bare amounts, such as bonuses, are in it too.
+ * @param {any} values
+ * @returns {string | undefined}
+ */
+export const currencyIn = values =>
+  values && typeof values === 'object'
+    ? (values.currency ?? Object.values(values).map(currencyIn).find(Boolean))
+    : undefined;
 
 /** "12.50" as the catalogue has it. */
 const moneyOf = ({ amount = '', currency = currencies[0] } = {}) =>
-  amount === '' ? undefined : { minor_units: minorOf(amount), currency };
+  amount === '' ? undefined : { minor_units: toMinorUnits(amount, currency), currency };
 
-const amountOf = x => (x?.currency ? { amount: String(Number(x.minor_units) / 100), currency: x.currency } : {});
+const amountOf = x =>
+  x?.currency ? { amount: fromMinorUnits(x.minor_units, x.currency) || '0', currency: x.currency } : {};
 
 /**
  * @param {Field} field
  * @param {any} value
+ * @param {string} [currency]
  */
-function fromForm(field, value) {
+function fromForm(field, value, currency) {
   if (value === undefined) return undefined;
   if (field.kind === 'money') return moneyOf(value);
-  if (isAmount(field)) return minorOf(value);
+  if (isAmount(field)) return toMinorUnits(String(value), currency);
   if (field.kind === 'choice') return value || field.choices?.[0];
   if (field.kind === 'integer') {
     if (!/\d/u.test(value)) return undefined;
     return Number.isSafeInteger(Number(value)) ? Number(value) : value;
   }
   if (field.kind === 'group') {
-    const parts = (field.fields ?? []).map(x => [x.name, fromForm(x, value[x.name])]);
+    const parts = (field.fields ?? []).map(x => [x.name, fromForm(x, value[x.name], currency)]);
     return parts.some(x => x[1] !== undefined) ? Object.fromEntries(parts) : undefined;
   }
   if (field.kind !== 'list') return value;
   const item = /** @type {Field} */ (field.item);
-  if (item.kind === 'group') return value.map(x => fromForm(item, x)).filter(isFilled);
+  if (item.kind === 'group') return value.map(x => fromForm(item, x, currency)).filter(isFilled);
   return Array.isArray(value)
     ? value
     : String(value ?? '')
@@ -67,21 +79,21 @@ function fromForm(field, value) {
 }
 
 /** @param {Field} field */
-function toForm(field, value) {
+function toForm(field, value, currency) {
   if (value === undefined || value === null) return undefined;
   if (field.kind === 'money') return amountOf(value);
-  if (isAmount(field)) return Number(value) ? String(Number(value) / 100) : '';
+  if (isAmount(field)) return fromMinorUnits(value, currency);
   if (field.kind === 'integer') return Number(value) || withZero.has(field.name) ? String(value) : '';
   if (field.kind === 'choice') return value === field.choices?.[0] ? '' : value;
   const { item } = field;
-  if (item?.kind === 'group') return value.map(x => toForm(item, x));
+  if (item?.kind === 'group') return value.map(x => toForm(item, x, currency));
   if (field.kind === 'group')
-    return Object.fromEntries((field.fields ?? []).map(x => [x.name, toForm(x, value[x.name])]));
+    return Object.fromEntries((field.fields ?? []).map(x => [x.name, toForm(x, value[x.name], currency)]));
   return value;
 }
 
 export const valuesOf = ({ operation, initial = {} }) =>
-  Object.fromEntries(operation.fields.map(x => [x.name, toForm(x, initial[x.name])]));
+  Object.fromEntries(operation.fields.map(x => [x.name, toForm(x, initial[x.name], currencyIn(initial))]));
 
 /**
  * The message for a form's values: the preset fields, and those that the user has changed.
@@ -96,7 +108,7 @@ export function messageOf({ fields }, preset, before, values) {
   for (const field of fields) {
     const { name } = field;
     if (name in preset || same(values[name], before[name])) continue;
-    const value = fromForm(field, values[name]);
+    const value = fromForm(field, values[name], currencyIn(values));
     // A value that the user has cleared is sent as empty.
     if (before[name] !== undefined) message[name] = value;
     else if (isFilled(value)) message[name] = pruned(value);

@@ -9,6 +9,7 @@ import { administers } from '../signed_in/committee.js';
 import { ask } from '../signed_in/outbox.js';
 import { BalancesTab } from './balances_tab.js';
 import { BankTab } from './bank_tab.js';
+import { decimalsNotice } from './decimals_notice.js';
 import { FinesTab } from './fines_tab.js';
 import { currencyChooser, currencyQuery, moneyPath, refreshSoon, toMoney } from './money_data.js';
 import { SettingsTab } from './settings_tab.js';
@@ -72,6 +73,7 @@ export function MoneyPage({ where }) {
       ? el(SponsorsTab, { where })
       : (instead(source, texts.theAccounts, 6) ?? [
           joinedLeagues(where),
+          decimalsNotice(where, balances),
           currencyChooser(balances),
           el(parts[tab], { where, balances, key: tab + currencyQuery(where) })
         ])

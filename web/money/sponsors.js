@@ -108,7 +108,7 @@ class SponsorForm extends Component {
           options: [['', texts.wholeDivision(division.name)], ...division.names]
         }),
       pair(
-        amountField({ ...field('amount'), required: true }),
+        amountField({ ...field('amount'), currency: state.currency, required: true }),
         selectField({
           ...field('currency'),
           options: [...new Set([...commonCurrencies, state.currency])].map(x => [x, x])

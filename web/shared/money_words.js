@@ -1,27 +1,24 @@
 // How money is written, in the language of the page.
 import { number } from '../components/formats.js';
 import { localeOf } from '../components/language.js';
+import { decimalsOf } from './currency_decimals.js';
 
 /** Minor units of a currency. 64-bit numbers come as texts. */
 const written = (amount, roundedFrom) => {
   if (!amount || !amount.currency) return '–';
+  const { currency } = amount;
+  const digits = decimalsOf(currency);
+  const value = Number(amount.minor_units) / 10 ** digits;
   try {
-    const format = new Intl.NumberFormat(localeOf(), {
+    return new Intl.NumberFormat(localeOf(), {
       style: 'currency',
-      currency: amount.currency
-    });
-    const digits = format.resolvedOptions().maximumFractionDigits ?? 0;
-    const value = Number(amount.minor_units) / 10 ** digits;
-    return Math.abs(value) < roundedFrom
-      ? format.format(value)
-      : new Intl.NumberFormat(localeOf(), {
-          style: 'currency',
-          currency: amount.currency,
-          notation: 'compact',
-          maximumFractionDigits: 2
-        }).format(value);
+      currency,
+      ...(Math.abs(value) < roundedFrom
+        ? { minimumFractionDigits: digits, maximumFractionDigits: digits }
+        : { notation: 'compact', minimumFractionDigits: 0, maximumFractionDigits: 2 })
+    }).format(value);
   } catch {
-    return `${number(Number(amount.minor_units))} ${amount.currency}`;
+    return `${number(value)} ${currency}`;
   }
 };
 

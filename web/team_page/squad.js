@@ -6,6 +6,7 @@ import { loadedOffice } from '../shared/lazy.js';
 import { isRemovedName } from '../shared/removed_player.js';
 import { toLeague } from '../shared/route.js';
 import { birthday } from '../shared/words.js';
+import { decimalsOf } from '../shared/currency_decimals.js';
 import { money } from '../shared/money_words.js';
 import { texts } from './texts/team.js';
 
@@ -47,7 +48,9 @@ function squadActions(where, team) {
  */
 function optionalColumns(team) {
   const currency = team.balances?.[0]?.currency ?? 'EUR';
-  const wage = x => Number(x.wage_minor_units) && money({ minor_units: x.wage_minor_units, currency });
+  // A wage has no currency of its own, and is entered with two decimals.
+  const scale = 10 ** (decimalsOf(currency) - 2);
+  const wage = x => Number(x.wage_minor_units) && money({ minor_units: x.wage_minor_units * scale, currency });
   return [
     {
       title: texts.born,

@@ -1,6 +1,7 @@
 #include "actors/league/treasury/bookkeeper.hpp"
 
 #include "actors/league/calendar.hpp"
+#include "actors/league/compatibility/old_decimals.hpp"
 #include "actors/league/league_values.hpp"
 #include "actors/league/local_date.hpp"
 #include "actors/league/team_manager/team_limits.hpp"
@@ -286,6 +287,7 @@ uint32_t bookkeeper::enter(MoneyEntry entry) {
     = entry.reverses() == 0 && entry.kind() != MoneyEntry::REFUND && entry_amount(entry) > 0;
   if (const auto date = parse_date(entry.date()); date && is_charge && entry.due().empty())
     entry.set_due(to_text(std::chrono::year_month_day{std::chrono::sys_days{*date} + terms}));
+  entry.set_fixed_decimals(head_.allows(5) && has_disputed_decimals(entry.currency()));
   add_to_balances(entry);
   if (const auto kind = ledger_kind_of(entry.kind()); !kind.empty())
     for (const auto& part : entry.parts()) {

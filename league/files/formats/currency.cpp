@@ -32,13 +32,6 @@ phrase grouped_digits(const std::string& digits) {
 
 } // namespace
 
-int currency_decimals(std::string_view currency) {
-  const std::u16string code{currency.begin(), currency.end()};
-  auto status = U_ZERO_ERROR;
-  const auto digits = ucurr_getDefaultFractionDigits(code.c_str(), &status);
-  return status > U_ZERO_ERROR ? 2 : digits;
-}
-
 std::string decimal_amount(std::int64_t minor_units, std::string_view currency) {
   const auto decimals = static_cast<std::size_t>(currency_decimals(currency));
   const std::size_t sign = minor_units < 0 ? 1 : 0;
