@@ -162,7 +162,7 @@ export class FineForm extends DisciplineForm {
       () => words.done(team?.name, money(fine())),
       this.teamField(),
       pair(
-        amountField(this.bound('amount', words.amount, { currency })),
+        amountField({ ...this.bound('amount', words.amount), currency }),
         textField(
           this.bound('currency', words.currency, {
             value: currency,

@@ -218,7 +218,7 @@ function controlOf(form, field, path) {
     'aria-invalid': wrongField && name.endsWith(wrongField) ? 'true' : undefined,
     change: value => form.set(path, value)
   };
-  if (isAmount(field)) return amountField({ ...control, currency: currencyIn(form.values) });
+  if (isAmount(field)) return amountField({ ...control, currency: currencyIn(form.values) ?? '' });
   const slot = { form, field, path, control };
   const known = knownValues(slot);
   if (!known) return controlsByKind[field.kind](slot);

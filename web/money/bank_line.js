@@ -46,9 +46,13 @@ export function paymentsOf(line) {
   const { team, date, bank_line, shares } = line;
   if (!shares) return [{ team, amount: openAmount(line), date, bank_line }];
   const { currency } = line.amount;
-  return shares
-    .map(x => ({ team: x.team, amount: { currency, minor_units: toMinorUnits(x.amount, currency) }, date, bank_line }))
-    .filter(x => x.team && Number(x.amount.minor_units) > 0);
+  // The treasury accepts a line only once for each club.
+  const sums = new Map();
+  for (const x of shares) {
+    const units = Number(toMinorUnits(x.amount, currency));
+    if (x.team && units > 0) sums.set(x.team, (sums.get(x.team) ?? 0) + units);
+  }
+  return [...sums].map(([key, units]) => ({ team: key, amount: { currency, minor_units: units }, date, bank_line }));
 }
 
 /** @param {Line} line The minor units that no club gets. Negative if the shares are too large. */

@@ -82,7 +82,7 @@ export class ChargeForm extends Component {
         cancel
       },
       pair(
-        amountField({ ...bound(this, 'amount', texts.amountPerTeam), required: true }),
+        amountField({ ...bound(this, 'amount', texts.amountPerTeam), currency, required: true }),
         !balances.currency && currencyField(this),
         textField({ ...bound(this, 'due', texts.dueDate), type: 'date', required: true })
       ),

@@ -50,7 +50,12 @@ export class PaymentForm extends Component {
         cancel
       },
       pair(
-        amountField({ ...bound(this, 'amount', texts.amount), required: true, onFocus: x => x.currentTarget.select() }),
+        amountField({
+          ...bound(this, 'amount', texts.amount),
+          currency: currencyOf(balances),
+          required: true,
+          onFocus: x => x.currentTarget.select()
+        }),
         textField({ ...bound(this, 'date', texts.date), type: 'date', max: balances.date, required: true })
       ),
       textField({ ...bound(this, 'title', texts.note), maxlength: 100, note: texts.clubSees })
@@ -82,7 +87,7 @@ export class ClubFineForm extends Component {
           value: team,
           options: club.teams.map(x => [x.team, x.name])
         }),
-      amountField({ ...bound(this, 'amount', texts.amount), required: true }),
+      amountField({ ...bound(this, 'amount', texts.amount), currency: currencyOf(balances), required: true }),
       textField({ ...bound(this, 'reason', texts.reason), required: true, maxlength: 100, note: texts.reasonHelp })
     );
   }

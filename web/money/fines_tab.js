@@ -114,7 +114,7 @@ class TariffForm extends Component {
     return el(
       Form,
       { submit: texts.save, save: () => this.save(), done: () => this.setState({ saved: texts.saved }) },
-      pair(...fineFields.map(x => amountField(bound(this, x, texts.fields[x])))),
+      pair(...fineFields.map(x => amountField({ ...bound(this, x, texts.fields[x]), currency }))),
       !rules.cards && p({ class: 'quiet' }, texts.cardsOff),
       currency !== balances.currency && currencyField(this),
       numberField({ ...bound(this, 'days', texts.days), required: true, note: texts.daysHelp }),

@@ -9,9 +9,9 @@ const decimalMark = () => (number(0.5).includes(',') ? ',' : '.');
 /**
  * Accepts at most the currency's decimals, and no thousands separator. Three decimals must follow the decimal mark of
  * the page's language, so that "1,000" is never read as 1.
- * @param {import('../components/controls.js').Field & {currency?: string}} field
+ * @param {import('../components/controls.js').Field & {currency: string}} field
  */
-export function amountField({ currency = '', ...field }) {
+export function amountField({ currency, ...field }) {
   const decimals = decimalsOf(currency);
   const longer = decimals > 2 ? `|[${decimalMark()}][0-9]{3,${decimals}}` : '';
   return textField({

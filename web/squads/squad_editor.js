@@ -111,7 +111,7 @@ class PlayerForm extends Component {
       ),
       pair(
         textField({ ...field('born'), type: 'date', max: today() }),
-        hasWages && amountField({ ...field('wage'), placeholder: texts.optional })
+        hasWages && amountField({ ...field('wage'), currency: '', placeholder: texts.optional })
       )
     );
   }

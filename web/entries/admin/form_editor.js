@@ -102,7 +102,7 @@ export function FormEditor({ where, season, form, isRenewal, close }) {
           numberField({ ...bound('waiting_list'), maxlength: 3 })
         ),
         pair(
-          amountField(bound('amount')),
+          amountField({ ...bound('amount'), currency }),
           textField({ ...bound('currency'), value: currency, required: true, pattern: '[A-Z]{3}', maxlength: 3 })
         )
       ]
