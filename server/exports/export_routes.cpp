@@ -114,11 +114,6 @@ void serve_current_calendar(league_services& services, front::message_handler& m
                             const front::shared_exchange& x, const TeamGet& get, int moves = 0) {
   const auto serve = [&services, &messages, x, team = get.team()](const std::string& league,
                                                                   const std::string& season) {
-    if (season.empty())
-      return x->refuse(
-        problem_of(NOT_FOUND, phrase("route.team-without-season",
-                                     "{team, team} have not been entered in a season yet.",
-                                     {{"team", excerpt(team)}})));
     x->where.found = services.base.routes.find(number_of<FixtureListGet>);
     x->where.fields = {{"league", league}, {"season", season}};
     x->shown = calendar_of(services, *x, team);
@@ -134,13 +129,15 @@ void serve_current_calendar(league_services& services, front::message_handler& m
     EnteredCupList question;
     question.set_league(team.league());
     read_for_calendar<EnteredCups>(
-      services, x, std::move(question), [serve, key = team.team()](const EnteredCups& all) {
+      services, x, std::move(question),
+      [x, serve, key = team.team(), name = team.name()](const EnteredCups& all) {
         const auto last
           = std::find_if(all.cups().rbegin(), all.cups().rend(), [&key](const EnteredCup& cup) {
               return std::ranges::count(cup.teams(), key) > 0;
             });
-        const auto& cup = last == all.cups().rend() ? EnteredCup::default_instance() : *last;
-        serve(cup.league(), cup.season());
+        if (last != all.cups().rend())
+          return serve(last->league(), last->season());
+        x->respond(read_response_for(*x, empty_calendar(name), "text/calendar; charset=utf-8"));
       });
   };
   const auto address = "team/" + std::string{pyramid_of(get.league())} + '/' + get.team();

@@ -161,8 +161,9 @@ std::optional<std::string> season_calendar(const std::vector<calendar_part>& par
   for (const auto& part : parts)
     events += events_of(part, team);
   const auto& list = parts.front().list;
-  // A team whose matches have no dates yet has an empty calendar, to which people can subscribe.
-  if (events.empty() && std::ranges::count(list.teams(), team, &TeamRef::team) == 0)
+  // Without dates, the calendar is empty. After an error, subscribers would keep their old events.
+  if (events.empty() && !team.empty()
+      && std::ranges::count(list.teams(), team, &TeamRef::team) == 0)
     return std::nullopt;
   auto names = team_names_of(list);
   auto title = !team.empty() && names[team].empty() ? team : names[team];

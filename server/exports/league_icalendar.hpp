@@ -13,7 +13,7 @@
 namespace touchline::server {
 
 /// The fixtures of a team, or of all with an empty key, as a calendar (RFC 5545) as of `stamp_ms`
-/// since 1970. Nothing when there are none, unless the team is in the list. A match takes two
+/// since 1970. Nothing for a team that is not in the list and has no events. A match takes two
 /// hours, or as long as its tournament says. It is where the fixture says, or at the stadium of its
 /// hosts, `grounds` by team. Times are instants where the league's time zone is known, else what
 /// the clocks at the ground show.

@@ -106,11 +106,9 @@ front::rendering as_calendar(const std::string& team, calendar_reader read_parts
         return *out;
       front::problem why;
       why.code = NOT_FOUND;
-      why.detail = team.empty()
-                     ? phrase("export.no-fixtures", "This season has no fixtures with dates yet.")
-                     : phrase("export.no-team-fixtures",
-                              "{team, team} have no fixtures with dates in this season.",
-                              {{"team", excerpt(team)}});
+      why.detail = phrase("export.no-team-fixtures",
+                          "{team, team} have no fixtures with dates in this season.",
+                          {{"team", excerpt(team)}});
       return tl::unexpected{std::move(why)};
     },
     true};

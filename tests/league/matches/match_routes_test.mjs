@@ -89,6 +89,20 @@ test('both teams and their calendars follow a reversal', async () => {
   assert.match(calendar, /SUMMARY:Bay – Ash\r\nLOCATION:Bay Road\\, Pitch 2/);
 });
 
+test('a calendar without dates is empty, so that subscribers lose their old events', async () => {
+  const read = async path => {
+    const reply = await request('GET', path);
+    return [reply.status, (await reply.text()).match(/^(BEGIN|END):\w+/gmu)?.join()];
+  };
+  await ask('POST', '/v1/leagues/bare/teams', { team: 'late', name: 'Late' });
+  const teams = ['ivy', 'gum'].map(team => ({ team, name: team }));
+  await ask('POST', fixturesOf('bare'), { league_name: 'Bare', teams, fixtures: [{ home: 'ivy', away: 'gum' }] });
+  for (const path of [`${fixturesOf('bare')}.ics`, '/v1/leagues/bare/teams/late/fixtures.ics'])
+    assert.deepEqual(await read(path), [200, 'BEGIN:VCALENDAR,END:VCALENDAR'], path);
+  for (const path of [`${fixturesOf('bare.9')}.ics`, '/v1/leagues/bare/teams/nobody/fixtures.ics'])
+    assert.deepEqual(await read(path), [404, undefined], path);
+});
+
 test('the importer asks its questions as data', async () => {
   const preview = async csv =>
     (

@@ -72,8 +72,7 @@ async function publicViewFaults({ client, competitions, matches, path, season, s
   const addresses = ['', '.csv', '.ics'].map(x => path(key, `/fixtures${x}`));
   addresses.push(`/league/${key}/${season}/fixtures?all=1`);
   const replies = await Promise.all(addresses.map(x => client.call('GET', x, undefined, visitor)));
-  // A season without dates has no calendar. If a match does have a date, viewFaults reports its missing event.
-  const refused = replies.filter(x => !x.ok && x.json?.phrase?.code !== 'export.no-fixtures').map(x => x.line);
+  const refused = replies.filter(x => !x.ok).map(x => x.line);
   return refused.length > 0 ? refused : faultsOfViews(...replies).map(x => `${key}: ${x}`);
 }
 
