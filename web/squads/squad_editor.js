@@ -17,6 +17,7 @@ import { read } from '../components/data.js';
 import { instead } from '../components/pieces.js';
 import { audienceNote, note } from '../signed_in/audience.js';
 import { squadOf, teamPath, usesWages } from '../signed_in/catalogue.js';
+import { deskOf } from '../signed_in/desk.js';
 import { send } from '../signed_in/outbox.js';
 import { mayDiscard } from '../signed_in/unsaved.js';
 import { today } from '../signed_in/weeks.js';
@@ -26,7 +27,7 @@ import { Form, openAfterSave } from '../signed_in/forms.js';
 import { SuspendedNamesake } from './suspended_namesake.js';
 import { checkRoom } from '../quotas/room.js';
 import { pyramidOf } from '../shared/route.js';
-import { readSquad } from './pasted_squad.js';
+import { comparableName, readSquad } from './pasted_squad.js';
 import '../signed_in/people_style.js';
 import { texts } from './texts/squads.js';
 
@@ -216,6 +217,15 @@ const duplicateNote = (where, team, player) =>
   read(`${teamPath(where, team)}/duplicates`).data?.players.includes(player.player) && hint(texts.duplicate);
 
 /**
+ * @param {Api.Suspension[]} suspensions The team's.
+ * @param {Api.Player} player
+ */
+const suspensionNotes = (suspensions, player) =>
+  suspensions
+    .filter(x => (x.player ? x.player === player.player : comparableName(x.name) === comparableName(player.name)))
+    .map(x => p({ class: 'bad-words' }, texts.suspended(x.left)));
+
+/**
  * Properties: `where`, the key `team`, and for administrators `addressOf(key)` of a player's page.
  * Give it a `key` that changes with the team.
  */
@@ -265,6 +275,7 @@ export class SquadEditor extends Component {
       cancel: () => this.setState({ open: '' })
     };
     const isAdding = open === 'register' || open === 'paste';
+    const suspensions = squad.length > 0 ? (deskOf(where, team)?.suspensions ?? []) : [];
     /** @param {Api.Player} x */
     const row = x =>
       li(
@@ -272,7 +283,7 @@ export class SquadEditor extends Component {
         playerLine(
           x.shirt_number,
           addressOf ? a({ href: addressOf(x.player) }, x.name) : x.name,
-          p({ class: 'quiet' }, detailsOf(x.position, x.date_of_birth)),
+          [p({ class: 'quiet' }, detailsOf(x.position, x.date_of_birth)), ...suspensionNotes(suspensions, x)],
           open !== x.player && action(texts.edit, show(x.player), 'small', { 'aria-label': texts.editPlayer(x.name) })
         ),
         x.date_of_birth && duplicateNote(where, team, x),

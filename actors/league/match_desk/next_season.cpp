@@ -93,8 +93,8 @@ unserved_list unserved_suspensions(MatchDeskState desk) {
   return all;
 }
 
-/// The division that lists the suspensions of teams that have left this one. Empty if the division
-/// closes and none of its teams stays in the league.
+/// The division that lists the suspensions of teams that have left this one. Empty if a rollover
+/// before 0.5.0 closed the division and kept none of its teams.
 std::string heir_of_division(const MatchDeskState& desk, const SeasonHandover& handover) {
   if (!handover.has_succession())
     return desk.league();
@@ -103,7 +103,7 @@ std::string heir_of_division(const MatchDeskState& desk, const SeasonHandover& h
     return succession.next_league();
   const auto stays = std::ranges::find_if(succession.teams(),
                                           [](const auto& x) { return !x.to_league().empty(); });
-  return stays == succession.teams().end() ? std::string{} : stays->to_league();
+  return stays == succession.teams().end() ? succession.heir_league() : stays->to_league();
 }
 
 /// Gives a suspension next season's keys, and returns the competition that gets it, if any.

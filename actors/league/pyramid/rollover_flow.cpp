@@ -77,6 +77,15 @@ std::map<std::string, Succession> successions_of(const RolloverPlan& plan) {
   return all;
 }
 
+/// The division that runs next season and is listed nearest before a closing one, or else after it.
+std::string heir_in_plan(const RolloverPlan& plan, int closing) {
+  std::string heir;
+  for (int i = 0; i < plan.divisions_size() && (i < closing || heir.empty()); ++i)
+    if (!plan.divisions(i).teams().empty())
+      heir = plan.divisions(i).league();
+  return heir;
+}
+
 void hand_over_seasons(const rollover_input& input, const RolloverPlan& plan, league_task& work) {
   auto successions = successions_of(plan);
   for (size_t i = 0; i < input.divisions.size(); ++i) {
@@ -89,6 +98,8 @@ void hand_over_seasons(const rollover_input& input, const RolloverPlan& plan, le
     release.set_pyramid(input.league.pyramid());
     release.set_next_season(plan.next_season());
     *release.mutable_succession() = successions[plan.divisions(static_cast<int>(i)).from_league()];
+    if (release.succession().next_league().empty() && work.allows(5))
+      release.mutable_succession()->set_heir_league(heir_in_plan(plan, static_cast<int>(i)));
     work.ask(std::move(release));
   }
 }

@@ -89,6 +89,10 @@ test('registering the player warns, and merging the records moves the suspension
   await shown(warning).waitFor({ state: 'detached' });
   await becomes(listed, ['ash 4']);
 
+  await open('people/squads/ash');
+  await page.getByRole('listitem').filter({ hasText: 'cove player 1' }).getByText('Suspended for 4 matches').waitFor();
+  await checkBothSizes('suspended-in-squad');
+
   await open('discipline');
   await shown('Cove Player 1, Ash').waitFor();
   await tap('Lift the suspension of Cove Player 1');

@@ -304,6 +304,49 @@ describe('when a team leaves', () => {
     await x.has(x.first, '2028-29', []);
   });
 
+  test('another division lists it if its own closes, and an undo of the rollover removes it', async () => {
+    const x = await new League(server, 'folded').open();
+    await x.suspend(season, { team: 'fir', player: 'fir.1', matches: 4, date: '2024-10-01' }, x.second);
+    await x.finish();
+    const ended = await x.desks(season);
+    const leaving = ['fir', 'oak', 'pine', 'yew'].map(team => ({ from_league: x.second, team, to_league: '' }));
+    await x.rollOver(season, leaving);
+    await x.has(x.first, next, ['fir fir.1 4']);
+    assert.equal((await x.desk(x.first, '', next)).suspensions[0].team_left, true);
+    await x.op('POST', x.rollover(season, '/undo'), {});
+    assert.deepEqual(await x.desks(season), ended);
+    await x.rollOver(season, leaving);
+    await x.merge('birch.1', 'fir.1');
+    await x.play(x.first, next, 'birch', inDays(2));
+    await x.has(x.first, next, ['birch birch.1 3'], '?team=birch');
+  });
+
+  test('it applies in another division after its team left at the rollover', async () => {
+    const x = await new League(server, 'absorbed').open();
+    await x.finish();
+    await x.suspend(season, { matches: 4 });
+    await x.rollOver(season, ashTo(x, ''));
+    await x.undoes(next, () => x.merge('fir.1', 'ash.1'));
+    await x.merge('fir.1', 'ash.1');
+    await x.has(x.second, next, ['fir fir.1 4'], '?team=fir');
+    await x.play(x.second, next, 'fir', inDays(2));
+    await x.has(x.second, next, ['fir fir.1 3'], '?team=fir');
+  });
+
+  test("a cup's suspension stays listed when its team withdraws from the division", async () => {
+    const x = await new League(server, 'cupped').open();
+    await x.addCup(['ash', 'fir'], { dates: ['09-08'] });
+    await x.op('POST', x.path(x.cup, '/cup/draws'), { ties: [{ home: 'ash', away: 'fir' }] });
+    await x.result(x.cup, 1, 0, 1);
+    await x.settle();
+    await x.sendOff(1, [ann], x.cup);
+    await x.withdraw('ash');
+    await x.has(x.cup, season, ['ash ash.1 3']);
+    assert.equal((await x.desk(x.cup)).suspensions[0].team_left, true);
+    await x.rollOver();
+    await x.has(x.first, next, ['ash ash.1 3']);
+  });
+
   test('a transfer takes it to the next team', async () => {
     const x = await new League(server, 'sold').open();
     await x.sendOff(5);
