@@ -51,7 +51,7 @@ plans::league_plan plan_of(const scenario& wanted, std::uint64_t seed) {
     plan.divisions[added.division].teams.push_back(team);
     for (plans::index count = 0; count < wanted.closed_dates; ++count) {
       const plans::date day = plan.start + weeks{draws.stream(team).below(sundays, count)};
-      added.ground_closed.push_back({day, day});
+      added.ground_closed.push_back({{day, day}});
     }
   }
   const auto order = draws.shuffled(teams);

@@ -1,6 +1,7 @@
 #include "actors/league/league_values.hpp"
 
 #include "actors/league/calendar.hpp"
+#include "actors/league/closure_times.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "league/names/team_names.hpp"
 #include "messages/league/field_names.hpp"
@@ -37,6 +38,8 @@ std::optional<phrase> check_date_range(const DateRange& range) {
       return not_a_date(*date);
   if (last < range.start())
     return dates_reversed(range.start(), last);
+  if (auto wrong = check_whole_dates(range))
+    return wrong;
   return range.reason().empty() ? std::nullopt : check_name(field_names::reason, range.reason());
 }
 

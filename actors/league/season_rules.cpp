@@ -1,6 +1,7 @@
 #include "actors/league/season_rules.hpp"
 
 #include "actors/league/calendar.hpp"
+#include "actors/league/closure_times.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "league/files/season_match.hpp"
 #include "league/rules/fixture_list.hpp"
@@ -147,6 +148,7 @@ std::optional<phrase> add_groups(const SeasonRules& rules, const team_refs& team
                     "{team} are not in a group. Each team must be in exactly one.",
                     {{"team", x.name()}});
   to.groups_are_ranked = rules.has_split();
+  to.counts_only_within_groups = rules.split().section_results_only();
   return std::nullopt;
 }
 
@@ -208,6 +210,9 @@ std::optional<phrase> check_split_dates(const Split& split) {
       }))
     return phrase("rules.split-date",
                   "One of the dates for the split is not valid. Write dates as YYYY-MM-DD.");
+  for (const auto& x : split.closed())
+    if (auto wrong = check_whole_dates(x))
+      return wrong;
   return std::nullopt;
 }
 
@@ -490,6 +495,10 @@ std::optional<phrase> check_split(const SeasonRules& rules, size_t teams) {
   if (rules.points_per_game())
     return phrase("rules.split-on-points-per-game",
                   "A season that is decided on points per game cannot have a split.");
+  if (x.points_halved() && x.section_results_only())
+    return phrase("rules.split-two-ways",
+                  "A split can halve the points or keep only the results within each section, but "
+                  "not both. Choose one.");
   return check_split_dates(x);
 }
 
@@ -548,6 +557,9 @@ void add_notes(const SeasonRules& rules, const team_refs& teams, LeagueTable& ta
         row.clear_decided_by();
       }
   phrase note;
+  if (rules.split().section_results_only() && !rules.groups().empty())
+    note = phrase("table.section-results-only",
+                  "Only results between teams in the same section count.");
   for (auto& x : rules.withdrawn())
     if (auto team = index_of_team(teams, x.team()); team && !x.results_stand())
       note = followed_by(note,

@@ -27,17 +27,15 @@ public:
       ranges_.assign(season_.teams, {0, groups_.front().size() - 1});
     else if (season_.open.empty())
       take_final_table();
-    else if (season_.open.size() <= most_matches_gone_through && !season_.by.points.has_extras())
-      go_through_results();
     else
-      compare_extremes();
+      rank_within_groups();
     return std::move(ranges_);
   }
 
 private:
   void find_groups() {
     groups_ = season_.by.groups;
-    if (groups_.empty() || season_.by.groups_are_ranked) {
+    if (groups_.empty()) {
       groups_.assign(1, std::vector<league::team_index>(season_.teams));
       std::iota(groups_.front().begin(), groups_.front().end(), league::team_index{0});
     }
@@ -45,6 +43,24 @@ private:
     for (auto& group : groups_)
       std::erase_if(
         group, [&](auto team) { return std::find(out.begin(), out.end(), team) != out.end(); });
+  }
+
+  void rank_within_groups() {
+    if (season_.open.size() <= most_matches_gone_through && !season_.by.points.has_extras())
+      go_through_results();
+    else
+      compare_extremes();
+    if (!season_.by.groups_are_ranked)
+      return;
+    // After a split, a section stays below those above it, whatever its points.
+    std::size_t above = 0;
+    for (const auto& group : groups_) {
+      for (const auto team : group) {
+        ranges_[team].best += above;
+        ranges_[team].worst += above;
+      }
+      above += group.size();
+    }
   }
 
   std::vector<int> points_now() const {

@@ -31,6 +31,7 @@ public:
       return tl::unexpected{std::move(*wrong)};
     for (const auto* match : open_)
       state_.open.push_back({match->home, match->away});
+    drop_results_between_sections();
     found_.table = league::compute_table(state_.teams, state_.results, state_.by);
     count_known(*placed);
     if (found_.has_enough_results)
@@ -59,6 +60,16 @@ private:
     }
     found_.played = state_.results.size();
     found_.matches = found_.played + open_.size();
+  }
+
+  /// On a day before the split, they all still count.
+  void drop_results_between_sections() {
+    const auto is_dropped = [this](const auto& x) {
+      return league::is_dropped_between_groups(state_.by, {x.home, x.away});
+    };
+    if (std::ranges::any_of(state_.open, is_dropped))
+      state_.by.counts_only_within_groups = false;
+    std::erase_if(state_.results, is_dropped);
   }
 
   bool is_out(league::team_index team) const {

@@ -73,8 +73,9 @@ std::vector<open_match> ties_without_pitch(const league_plan& plan, const open_m
       return std::ranges::count(found, kind, &obstacle::kind) > 0;
     };
     const auto& site = plan.grounds[now.ground];
-    const auto is_crowded_out = now.pitch == none && site.open_pitches(*now.day) < site.pitches
-                                && has(obstacle_kind::ground_busy);
+    const auto is_crowded_out
+      = now.pitch == none && site.open_pitches(plan.booking_at(*now.day, now.time)) < site.pitches
+        && has(obstacle_kind::ground_busy);
     return (has(obstacle_kind::pitch_closed) || is_crowded_out) && !has(obstacle_kind::team_busy)
            && !has(obstacle_kind::referee_busy) && !has(obstacle_kind::date_closed);
   };

@@ -35,14 +35,15 @@ private:
     for (const auto rule : rules_[member])
       if (forbids(plan_.constraints[rule], at_home, day))
         sum += tables_.penalties[rule];
-    const auto& own = plan_.teams[member];
-    if (includes(own.cup_dates, day))
-      ++sum.conflicts;
-    if (at_home
-        && (includes(own.ground_closed, day)
-            || (own.ground != none && plan_.grounds[own.ground].is_closed(day))))
+    if (includes(plan_.teams[member].cup_dates, day))
       ++sum.conflicts;
     return sum;
+  }
+
+  [[nodiscard]] bool is_home_closed(index home, const booking& wanted) const {
+    const auto& own = plan_.teams[home];
+    return wanted.runs_past(closing_on(own.ground_closed, wanted.day))
+           || (own.ground != none && plan_.grounds[own.ground].is_closed(wanted));
   }
 
   void add_constraints(index member) {
@@ -118,6 +119,8 @@ private:
       added.slot_day = day_number(slot.dates.front());
       added.time = time;
       added.cost = cost;
+      if (is_home_closed(home, plan_.booking_at(when.first, time)))
+        ++added.cost.conflicts;
       // Of two free times, the one that is listed first.
       added.cost.compromises += later == 0 ? 0 : price::other_kick_off + later;
       added.only_against = when.second;
@@ -127,7 +130,7 @@ private:
     }
   }
 
-  /// A ground has room if it has at each of its kick-off times, which are its moments.
+  /// A ground has room if it has at each of its moments: the ends of matches at its kick-off times.
   void add_ground(index number) {
     std::set<kick_off> distinct;
     for (const auto at : at_ground_[number])
@@ -136,16 +139,17 @@ private:
     const auto count = static_cast<index>(moments.size());
     const auto first = static_cast<index>(tables_.pitches.size());
     const auto& site = plan_.grounds[number];
-    for (auto day = plan_.start; count > 0 && day <= plan_.end; day += std::chrono::days{1}) {
-      // A match at a closed ground is counted as a conflict already.
-      const auto room = site.is_closed(day) ? site.pitches : site.open_pitches(day);
-      tables_.pitches.insert(tables_.pitches.end(), count, static_cast<std::int16_t>(room));
-    }
+    for (auto day = plan_.start; count > 0 && day <= plan_.end; day += std::chrono::days{1})
+      for (const auto time : moments)
+        tables_.pitches.push_back(
+          static_cast<std::int16_t>(site.capacity(plan_.booking_at(day, time))));
     for (const auto at : at_ground_[number]) {
       auto& x = tables_.times[at];
-      const auto from = std::ranges::find(moments, x.time);
-      const auto to
-        = std::find_if(from, moments.end(), [&](kick_off y) { return !plan_.overlap(x.time, y); });
+      // A match is in play at its own end, and at the end of those that it starts during.
+      const auto is_running
+        = [&](kick_off y) { return !x.time || (y && plan_.overlap(x.time, y)); };
+      const auto from = std::ranges::find_if(moments, is_running);
+      const auto to = x.time ? std::ranges::upper_bound(moments, x.time) : moments.end();
       x.first_moment = first + x.day * count + static_cast<index>(from - moments.begin());
       x.moments = static_cast<index>(to - from);
     }

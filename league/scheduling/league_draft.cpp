@@ -1,6 +1,7 @@
 #include "league/scheduling/league_draft.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <set>
 #include <tuple>
@@ -12,7 +13,8 @@ namespace touchline::scheduling {
 
 namespace {
 
-/// Taken in the order of kick-offs, a pitch is free for every match that the ground has room for.
+/// Taken from the one that ends last, and so has the fewest open pitches, every match that the
+/// ground has room for finds a free pitch.
 /// Teams of a ground ask for different pitches, so that each mostly keeps its own.
 void assign_pitches(const league_plan& plan, std::vector<match>& matches) {
   std::vector<index> usual_pitch;
@@ -20,7 +22,8 @@ void assign_pitches(const league_plan& plan, std::vector<match>& matches) {
   for (const auto& x : plan.teams)
     usual_pitch.push_back(x.ground == none ? none
                                            : teams_at[x.ground]++ % plan.grounds[x.ground].pitches);
-  std::ranges::stable_sort(matches, {}, &match::time);
+  std::ranges::stable_sort(matches, std::greater{},
+                           [](const match& x) { return x.time.value_or(none); });
   match_diary diary{plan};
   for (auto& x : matches) {
     x.pitch = usual_pitch[x.home];

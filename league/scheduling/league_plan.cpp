@@ -8,39 +8,45 @@ bool includes(const date_ranges& ranges, date day) {
   return std::ranges::any_of(ranges, [day](auto& x) { return x.first <= day && day <= x.last; });
 }
 
-bool ground::is_pitch_closed(index pitch, date day) const {
+bool booking::runs_past(closing_time closing) const {
+  return closing && (!time || *time >= *closing || *time + minutes > *closing);
+}
+
+closing_time closing_on(const closures& all, date day) {
+  closing_time earliest;
+  for (const auto& x : all)
+    if (x.dates.first <= day && day <= x.dates.last
+        && x.weekdays[std::chrono::weekday{day}.c_encoding()])
+      earliest = std::min(earliest.value_or(x.from), x.from);
+  return earliest;
+}
+
+closing_time ground::pitch_closing(index pitch, date day) const {
   const auto found = closed_pitches.find(pitch);
-  return found != closed_pitches.end() && includes(found->second, day);
+  return found == closed_pitches.end() ? std::nullopt : closing_on(found->second, day);
 }
 
-bool ground::offers(index pitch, date day) const {
-  return pitch != missing_pitch && !is_pitch_closed(pitch, day);
+closing_time ground::closing(date day) const {
+  const auto whole = closing_on(closed, day);
+  std::uint32_t last_pitch = 0;
+  for (index pitch = 0; pitch < pitches; ++pitch) {
+    const auto own = pitch_closing(pitch, day);
+    if (!own)
+      return whole;
+    last_pitch = std::max(last_pitch, *own);
+  }
+  return std::min(whole.value_or(last_pitch), last_pitch);
 }
 
-std::uint32_t ground::open_pitches(date day) const {
-  if (includes(closed, day))
+bool ground::offers(index pitch, const booking& wanted) const {
+  return pitch != missing_pitch && !is_pitch_closed(pitch, wanted);
+}
+
+std::uint32_t ground::open_pitches(const booking& wanted) const {
+  if (wanted.runs_past(closing_on(closed, wanted.day)))
     return 0;
-  const auto is_out = [day](const auto& x) { return includes(x.second, day); };
+  const auto is_out = [&](const auto& x) { return is_pitch_closed(x.first, wanted); };
   return pitches - static_cast<std::uint32_t>(std::ranges::count_if(closed_pitches, is_out));
-}
-
-date_ranges ground::closed_dates() const {
-  auto out = closed;
-  if (closed_pitches.size() < pitches)
-    return out;
-  // Such a period starts with one pitch's closure, and ends with the first closure that runs out.
-  for (const auto& [pitch, ranges] : closed_pitches)
-    for (auto period : ranges) {
-      for (const auto& [other, others] : closed_pitches) {
-        auto reach = period.first - std::chrono::days{1};
-        for (const auto& x : others)
-          reach = x.first <= period.first ? std::max(reach, x.last) : reach;
-        period.last = std::min(period.last, reach);
-      }
-      if (period.first <= period.last)
-        out.push_back(period);
-    }
-  return out;
 }
 
 bool league_plan::is_open(date day) const {

@@ -2,6 +2,7 @@
 // other by their index in the plan.
 #pragma once
 
+#include <bitset>
 #include <chrono>
 #include <cstdint>
 #include <map>
@@ -45,34 +46,77 @@ struct match_day {
   friend bool operator==(const match_day&, const match_day&) = default;
 };
 
+/// Minutes after midnight from which a ground or pitch is closed for the rest of a day. Nothing if
+/// it stays open.
+using closing_time = std::optional<std::uint32_t>;
+
+/// When a match needs a pitch.
+struct booking {
+  date day;
+  kick_off time;
+  std::uint32_t minutes = 0;
+
+  /// Whether the match would still need its pitch after this time of its day.
+  [[nodiscard]] bool runs_past(closing_time closing) const;
+};
+
+/// A period in which a ground or pitch cannot be used.
+struct closure {
+  static constexpr std::bitset<7> every_day{0b111'1111};
+
+  date_range dates;
+  /// The closed days of the week, from 0 for Sunday.
+  std::bitset<7> weekdays = every_day;
+  /// On each of those days, it is closed from so many minutes after midnight.
+  std::uint32_t from = 0;
+};
+
+using closures = std::vector<closure>;
+
+/// The earliest time from which one of the closures applies on a date.
+closing_time closing_on(const closures& all, date day);
+
 struct ground {
   std::uint32_t pitches = 1;
   /// When all of it is closed.
-  date_ranges closed;
+  closures closed;
   /// When single pitches are closed, by their index.
-  std::map<index, date_ranges> closed_pitches{};
+  std::map<index, closures> closed_pitches{};
 
-  /// Whether a pitch is closed by a closure of its own.
-  [[nodiscard]] bool is_pitch_closed(index pitch, date day) const;
+  /// When a pitch is closed by a closure of its own.
+  [[nodiscard]] closing_time pitch_closing(index pitch, date day) const;
+
+  /// When its last open pitch closes.
+  [[nodiscard]] closing_time closing(date day) const;
+
+  /// Whether a pitch's own closure keeps a match off it.
+  [[nodiscard]] bool is_pitch_closed(index pitch, const booking& wanted) const {
+    return wanted.runs_past(pitch_closing(pitch, wanted.day));
+  }
 
   /// Whether a pitch exists and has no closure of its own. True for `none`, which is any pitch.
-  [[nodiscard]] bool offers(index pitch, date day) const;
+  [[nodiscard]] bool offers(index pitch, const booking& wanted) const;
 
-  /// How many matches it takes at once.
-  [[nodiscard]] std::uint32_t open_pitches(date day) const;
+  /// How many pitches are open until the end of a match.
+  [[nodiscard]] std::uint32_t open_pitches(const booking& wanted) const;
 
-  /// Whether no pitch is open.
-  [[nodiscard]] bool is_closed(date day) const { return open_pitches(day) == 0; }
+  /// Whether no pitch is open until the end of a match.
+  [[nodiscard]] bool is_closed(const booking& wanted) const {
+    return wanted.runs_past(closing(wanted.day));
+  }
 
-  /// The dates on which no pitch is open.
-  [[nodiscard]] date_ranges closed_dates() const;
+  /// How many matches can be in play at the end of this one. For a match at a closed ground, which
+  /// is a problem of its own, all pitches count.
+  [[nodiscard]] std::uint32_t capacity(const booking& wanted) const {
+    return is_closed(wanted) ? pitches : open_pitches(wanted);
+  }
 };
 
 struct team {
   index division = 0;
   index ground = none;
-  /// Dates on which its home ground is closed, when that is not among the plan's grounds.
-  date_ranges ground_closed;
+  /// When its home ground is closed, if that is not among the plan's grounds.
+  closures ground_closed;
   /// Dates on which it has or may get a cup match. No league match is put on them.
   date_ranges cup_dates{};
 };
@@ -136,6 +180,11 @@ struct league_plan {
 
   /// Whether the date is in the season and not closed.
   [[nodiscard]] bool is_open(date day) const;
+
+  /// When a match on this date and at this time needs its pitch.
+  [[nodiscard]] booking booking_at(date day, kick_off time) const {
+    return {day, time, match_minutes};
+  }
 
   /// Whether two matches of one date need their pitch or referee at the same time.
   [[nodiscard]] bool overlap(kick_off one, kick_off other) const;

@@ -45,7 +45,8 @@ std::vector<const match*> match_diary::at_same_ground(index number, const match&
   return others(*wanted.day, number, [&](const match& x) {
     // A match on a closed pitch has to move, so it takes no room from the others.
     return x.ground == wanted.ground && plan_.overlap(x.time, wanted.time)
-           && !plan_.grounds[x.ground].is_pitch_closed(x.pitch, *wanted.day);
+           && !plan_.grounds[x.ground].is_pitch_closed(x.pitch,
+                                                       plan_.booking_at(*wanted.day, x.time));
   });
 }
 
@@ -53,14 +54,17 @@ bool match_diary::is_ground_busy(index number, const match& wanted) const {
   auto there = at_same_ground(number, wanted);
   if (wanted.pitch != none && std::ranges::count(there, wanted.pitch, &match::pitch) > 0)
     return true;
-  // The ground is fullest at one of the kick-offs.
+  // Pitches close as the day goes on, so the ground is fullest at the end of one of the matches.
   there.push_back(&wanted);
-  const auto room = plan_.grounds[wanted.ground].open_pitches(*wanted.day);
-  return std::ranges::any_of(there, [&](const match* starting) {
+  const auto& site = plan_.grounds[wanted.ground];
+  return std::ranges::any_of(there, [&](const match* ending) {
     const auto is_running = [&](const match* x) {
-      return x->time <= starting->time && plan_.overlap(x->time, starting->time);
+      return !x->time
+             || (ending->time && x->time >= ending->time && plan_.overlap(x->time, ending->time));
     };
-    return std::ranges::count_if(there, is_running) > room;
+    return is_running(&wanted)
+           && std::ranges::count_if(there, is_running)
+                > site.open_pitches(plan_.booking_at(*wanted.day, ending->time));
   });
 }
 
@@ -68,9 +72,10 @@ std::optional<obstacle_kind> match_diary::ground_obstacle(index number, const ma
   if (wanted.ground == none || !wanted.day)
     return std::nullopt;
   const auto& site = plan_.grounds[wanted.ground];
-  if (site.is_closed(*wanted.day))
+  const auto booked = plan_.booking_at(*wanted.day, wanted.time);
+  if (site.is_closed(booked))
     return obstacle_kind::ground_closed;
-  if (!site.offers(wanted.pitch, *wanted.day))
+  if (!site.offers(wanted.pitch, booked))
     return obstacle_kind::pitch_closed;
   return is_ground_busy(number, wanted) ? std::optional{obstacle_kind::ground_busy} : std::nullopt;
 }
@@ -80,7 +85,7 @@ index match_diary::free_pitch(index number, const match& wanted) const {
     return none;
   const auto there = at_same_ground(number, wanted);
   const auto is_free = [&](index pitch) {
-    return plan_.grounds[wanted.ground].offers(pitch, *wanted.day)
+    return plan_.grounds[wanted.ground].offers(pitch, plan_.booking_at(*wanted.day, wanted.time))
            && std::ranges::count(there, pitch, &match::pitch) == 0;
   };
   if (wanted.pitch != none && is_free(wanted.pitch))
@@ -115,7 +120,8 @@ std::vector<obstacle> match_diary::obstacles(index number, const match& wanted) 
         found.push_back({obstacle_kind::constraint, rule});
   }
   if (const auto& home = plan_.teams[wanted.home];
-      home.ground == wanted.ground && includes(home.ground_closed, day))
+      home.ground == wanted.ground
+      && plan_.booking_at(day, wanted.time).runs_past(closing_on(home.ground_closed, day)))
     found.push_back({obstacle_kind::club_ground_closed, wanted.home});
   if (const auto kind = ground_obstacle(number, wanted))
     found.push_back({*kind, wanted.ground});

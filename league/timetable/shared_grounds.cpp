@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "league/timetable/home_days.hpp"
 #include "league/timetable/spoken_dates.hpp"
 
 namespace touchline::timetable {
@@ -64,6 +65,48 @@ std::uint32_t match_length(const season_wishes& wishes, calendar_day day) {
   return length;
 }
 
+/// The latest home match that one of these teams would have on a day. It takes the whole day if the
+/// wishes have no time for it.
+scheduling::booking latest_home_match(const season_wishes& wishes,
+                                      const std::vector<team_number>& hosts, calendar_day day) {
+  const auto usual = kick_offs_on(wishes, day);
+  scheduling::kick_off latest;
+  for (const auto host : hosts) {
+    const auto own = kick_off_of_club(wishes, host, day).or_else([&] {
+      return kick_off_of_league(wishes, host, day);
+    });
+    latest = std::max(latest, own || usual.empty() ? own : usual.front());
+  }
+  const auto has_day = [day](const day_range& x) { return x.contains(day); };
+  for (const auto& one : wishes.wishes)
+    if (one.kick_off && contains(hosts, one.match.home) && std::ranges::any_of(one.days, has_day))
+      latest = std::max(latest, one.kick_off);
+  return {day, latest, wishes.match_minutes};
+}
+
+std::vector<day_range> closed_home_days(const season_wishes& wishes, team_number host,
+                                        const scheduling::ground& site, calendar_day first) {
+  constexpr std::chrono::days one_day{1};
+  std::vector<day_range> found;
+  for (auto day = first; day <= wishes.first + longest_season; day += one_day) {
+    if (!site.closing(day) || !site.is_closed(latest_home_match(wishes, {host}, day)))
+      continue;
+    if (!found.empty() && found.back().last + one_day == day)
+      found.back().last = day;
+    else
+      found.push_back({day, day});
+  }
+  return found;
+}
+
+std::ptrdiff_t closed_pitches_on(const season_wishes& wishes, const wish& ground,
+                                 calendar_day day) {
+  return std::ranges::count_if(ground.site.closed_pitches, [&](const auto& pitch) {
+    const auto closing = ground.site.pitch_closing(pitch.first, day);
+    return closing && latest_home_match(wishes, ground.teams, day).runs_past(closing);
+  });
+}
+
 /// Its text is the line that a secretary would write to change it.
 void size_unnamed_ground(const known_grounds& known, wish& ground) {
   if (const auto pitches = known.pitches.find(ground.ground); pitches != known.pitches.end()) {
@@ -116,20 +159,31 @@ void add_known_grounds(const known_grounds& known, season_wishes& wishes) {
   for (const auto& booking : known.bookings)
     if (auto* ground = find_ground(wishes, booking.ground))
       ground->bookings.push_back(booking);
-  for (const auto& [name, closures] : known.closed_pitches)
+  for (const auto& [name, site] : known.sites)
     if (auto* ground = find_ground(wishes, name))
-      ground->closed_pitches = closures;
+      ground->site = site;
+  wishes.match_minutes = known.match_minutes;
   for (auto& one : wishes.wishes)
     if (one.kind == wish_kind::ground && one.line == 0)
       size_unnamed_ground(known, one);
-  for (const auto& [name, days] : known.closed)
-    if (const auto team = team_called(wishes, name); team && !days.empty()) {
-      auto& closing = wishes.wishes.emplace_back();
-      closing.kind = wish_kind::not_at_home;
-      closing.teams = {*team};
-      closing.days = days;
-      closing.text.append("closure dates for the ground of ").append(name);
-    }
+}
+
+void keep_from_closed_grounds(const known_grounds& known, season_wishes& wishes) {
+  const auto earliest = wishes.first - earliest_opening;
+  const auto first = std::max(earliest, known.closed_since.value_or(earliest));
+  for (const auto& [name, site] : known.home_sites) {
+    const auto team = team_called(wishes, name);
+    if (!team)
+      continue;
+    auto days = closed_home_days(wishes, *team, site, first);
+    if (days.empty())
+      continue;
+    auto& closing = wishes.wishes.emplace_back();
+    closing.kind = wish_kind::not_at_home;
+    closing.teams = {*team};
+    closing.days = std::move(days);
+    closing.text.append("closure dates for the ground of ").append(name);
+  }
 }
 
 void close_full_grounds(season_wishes& wishes) {
@@ -155,9 +209,7 @@ void close_full_grounds(season_wishes& wishes) {
 
 std::uint32_t room_on(const season_wishes& wishes, const wish& ground, calendar_day day) {
   const auto booked = std::ranges::count(ground.bookings, day, &ground_booking::day);
-  const auto closed = std::ranges::count_if(ground.closed_pitches, [day](const auto& ranges) {
-    return std::ranges::any_of(ranges, [day](const day_range& x) { return x.contains(day); });
-  });
+  const auto closed = closed_pitches_on(wishes, ground, day);
   const auto played = std::ranges::count_if(wishes.wishes, [&](const wish& one) {
     return one.kind == wish_kind::played && one.days.front().contains(day)
            && ground_of(wishes, one.match, day) == &ground;
@@ -183,8 +235,9 @@ std::uint32_t free_kick_off(const season_wishes& wishes, const wish& ground, cal
   for (auto time = usual + length; time <= latest; time += length)
     times.push_back(time);
   const auto found = std::ranges::find_if(times, [&](std::uint32_t time) {
-    return std::ranges::all_of(taken,
-                               [&](auto other) { return minutes_between(time, other) >= length; });
+    return !ground.site.is_closed({day, time, wishes.match_minutes})
+           && std::ranges::all_of(
+             taken, [&](auto other) { return minutes_between(time, other) >= length; });
   });
   return found == times.end() ? usual : *found;
 }

@@ -9,9 +9,6 @@
 
 namespace touchline::timetable {
 
-/// Minutes between two kick-offs on one pitch, unless the wishes name the times.
-inline constexpr std::uint32_t minutes_of_a_match = 120;
-
 /// The ground at which a team is at home; null when none is known.
 const wish* ground_of(const season_wishes& wishes, team_number team);
 
@@ -24,8 +21,12 @@ bool overlap(const season_wishes& wishes, calendar_day day, std::uint32_t one, s
 
 /// Puts each team that no wish gives a ground on its own, and tells the grounds what other
 /// divisions play there. A ground that no wish names takes one match a day for every two of its
-/// teams, if possible: with fewer there are no whole rounds. Keeps teams from closed grounds.
+/// teams, if possible: with fewer there are no whole rounds.
 void add_known_grounds(const known_grounds& known, season_wishes& wishes);
+
+/// Keeps each team from its ground on the days on which that would close during its home match.
+/// The wishes must have their kick-off times already.
+void keep_from_closed_grounds(const known_grounds& known, season_wishes& wishes);
 
 /// Keeps teams from their ground on the days on which other divisions fill it, by wishes that say
 /// so. What was played stays.

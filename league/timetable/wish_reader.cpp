@@ -95,6 +95,7 @@ public:
     add_known_grounds(grounds, found_);
     each(&wish_reader::check_ground);
     each(&wish_reader::read_wish);
+    keep_from_closed_grounds(grounds, found_);
     close_full_grounds(found_);
     add_usual_wishes();
     give_rounds_their_days();

@@ -10,6 +10,7 @@
 
 #include <tl/expected.hpp>
 
+#include "league/scheduling/league_plan.hpp"
 #include "league/timetable/problem.hpp"
 
 namespace touchline::timetable {
@@ -21,6 +22,9 @@ inline constexpr std::chrono::days longest_season{700};
 
 /// An opening match may be so long before the first day.
 inline constexpr std::chrono::days earliest_opening{7};
+
+/// Minutes between two kick-offs on one pitch, unless the wishes name the times.
+inline constexpr std::uint32_t minutes_of_a_match = 120;
 
 /// Days from the first to the last, both included.
 struct day_range {
@@ -87,10 +91,14 @@ struct known_grounds {
   std::vector<listed_venue> venues = {};
   /// The grounds that have several pitches, and how many.
   std::map<std::string, std::uint32_t> pitches = {};
-  /// When a team's ground is closed, by the team's name.
-  std::map<std::string, std::vector<day_range>> closed = {};
-  /// By a ground's name: when each of its pitches that has closures is closed.
-  std::map<std::string, std::vector<std::vector<day_range>>> closed_pitches = {};
+  /// The closures of each team's home ground, by the team's name.
+  std::map<std::string, scheduling::ground> home_sites = {};
+  /// The closures of each ground, by its name.
+  std::map<std::string, scheduling::ground> sites = {};
+  /// Closures keep no team from its ground before this day.
+  std::optional<calendar_day> closed_since = {};
+  /// How long before a closure a match must kick off.
+  std::uint32_t match_minutes = minutes_of_a_match;
 };
 
 /// What a wish is about.
@@ -142,8 +150,8 @@ struct wish {
   bool has_pitches = false;
   /// Of a ground: what other divisions play there.
   std::vector<ground_booking> bookings;
-  /// Of a ground: when each of its pitches that has closures is closed.
-  std::vector<std::vector<day_range>> closed_pitches;
+  /// Of a ground: when it and its pitches are closed.
+  scheduling::ground site;
   /// Of a match, when it was given.
   std::optional<std::uint32_t> kick_off;
 };
@@ -167,6 +175,8 @@ struct season_wishes {
   std::vector<other_venue> venues;
   /// Some wish names a round instead of a day.
   bool names_rounds = false;
+  /// As in `known_grounds`.
+  std::uint32_t match_minutes = minutes_of_a_match;
 };
 
 /// The most bytes and lines of a text of wishes.

@@ -41,6 +41,23 @@ phrase duty_text(const std::string& duty) {
                 {{"competition", duty.substr(secretary_duty_prefix.size())}});
 }
 
+phrase spoken_closure(const DateRange& closure) {
+  std::vector<phrase> weekdays;
+  for (const auto weekday : closure.times().weekdays())
+    weekdays.push_back(phrase("history.every-weekday",
+                              "{weekday, select, 1 {Mondays} 2 {Tuesdays} 3 {Wednesdays} 4 "
+                              "{Thursdays} 5 {Fridays} 6 {Saturdays} other {Sundays}}",
+                              {{"weekday", weekday}}));
+  auto text = spoken_dates(closure);
+  if (!weekdays.empty())
+    text = phrase("history.closed-on-weekdays", "{dates} on {weekdays, list}",
+                  {{"dates", text}, {"weekdays", weekdays}});
+  if (const auto& time = closure.times().from_time(); !time.empty())
+    text = phrase("history.closed-from-time", "{dates} from {time}",
+                  {{"dates", text}, {"time", time}});
+  return text;
+}
+
 /// `index` is -1 for a field that is not repeated. Nothing for a value without a short text.
 std::optional<phrase> item_text(const history_fact& fact, const proto_message& value,
                                 const proto_field& field, int index) {
@@ -51,10 +68,10 @@ std::optional<phrase> item_text(const history_fact& fact, const proto_message& v
     if (const auto* money = dynamic_cast<const Money*>(&part))
       return money->minor_units() == 0 ? phrase{} : league::currency_phrase(*money);
     if (const auto* dates = dynamic_cast<const DateRange*>(&part))
-      return spoken_dates(*dates);
+      return spoken_closure(*dates);
     if (const auto* closure = dynamic_cast<const PitchClosure*>(&part))
       return phrase("history.pitch-closure", "{pitch} ({dates})",
-                    {{"pitch", closure->pitch()}, {"dates", spoken_dates(closure->dates())}});
+                    {{"pitch", closure->pitch()}, {"dates", spoken_closure(closure->dates())}});
     if (const auto* dates = dynamic_cast<const UnavailableDates*>(&part))
       return spoken_dates(actors::as_date_range(*dates));
     if (const auto* limits = dynamic_cast<const AgeLimits*>(&part))

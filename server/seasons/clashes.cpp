@@ -5,6 +5,7 @@
 #include "actors/league/referee_manager/referee_manager.hpp"
 #include "league/files/file_errors.hpp"
 #include "league/names/team_names.hpp"
+#include "league/timetable/spoken_dates.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
 #include "server/seasons/closures.hpp"
@@ -12,6 +13,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -32,6 +34,9 @@ struct booked_match {
   const Tournament* tournament = nullptr;
   /// Its teams are meant to play several matches a day.
   bool is_short = false;
+
+  scheduling::booking on(scheduling::date day) const { return {day, start, minutes}; }
+  uint32_t end() const { return start ? *start + minutes : UINT32_MAX; }
 };
 
 /// If most teams of a list play several matches a day, as at a festival, the usual time between
@@ -107,29 +112,27 @@ phrase clash_sentence(const Clash& clash, const phrase& subject) {
   }
 }
 
-/// The matches that are played while more than `capacity` of them are.
-booked_matches over_capacity(booked_matches all, size_t capacity) {
-  std::ranges::stable_sort(all, {}, &booked_match::start);
-  const auto whole_date = static_cast<size_t>(
-    std::ranges::count_if(all, [](const booked_match* x) { return !x->start; }));
-  if (whole_date > capacity)
-    return all;
-  std::vector<size_t> running;
-  std::set<size_t> crowded;
-  for (auto i = whole_date; i < all.size(); ++i) {
-    std::erase_if(running, [&](size_t x) {
-      return all[x]->start.value_or(0) + all[x]->minutes <= all[i]->start;
-    });
-    running.push_back(i);
-    if (whole_date + running.size() > capacity)
+/// The matches that are in play together with more than there is room for, by kick-off time.
+/// `capacity` gives the room at the end of a match, because it can only shrink during a day.
+booked_matches over_capacity(booked_matches all,
+                             const std::function<size_t(const booked_match&)>& capacity) {
+  auto by_end = all;
+  std::ranges::stable_sort(by_end, std::greater{}, &booked_match::end);
+  booked_matches running;
+  std::set<const booked_match*> crowded;
+  for (const auto* ending : by_end) {
+    std::erase_if(running, [ending](const booked_match* x) { return x->start >= ending->end(); });
+    running.push_back(ending);
+    if (running.size() > capacity(*ending))
       crowded.insert(running.begin(), running.end());
   }
-  booked_matches out;
-  for (const auto i : crowded)
-    out.push_back(all[i]);
-  if (!out.empty())
-    out.insert(out.begin(), all.begin(), all.begin() + static_cast<ptrdiff_t>(whole_date));
-  return out;
+  std::erase_if(all, [&crowded](const booked_match* x) { return !crowded.contains(x); });
+  std::ranges::stable_sort(all, {}, &booked_match::start);
+  return all;
+}
+
+booked_matches overlapping(booked_matches all) {
+  return over_capacity(std::move(all), [](const booked_match&) { return size_t{1}; });
 }
 
 class clash_finder {
@@ -176,7 +179,7 @@ public:
       added.set_number(x.match->number());
       added.set_ground(x.ground ? x.ground->name() : x.match->ground());
       for (size_t i = 0; i < matches.size(); ++i)
-        if (&matches[i] != &x && !over_capacity({&x, &matches[i]}, 1).empty())
+        if (&matches[i] != &x && !overlapping({&x, &matches[i]}).empty())
           added.add_overlaps(static_cast<uint32_t>(i));
     }
     return out;
@@ -224,6 +227,21 @@ private:
     set_sentence(clash, clash_sentence(clash, subject));
   }
 
+  void add_closed(const phrase& subject, scheduling::closing_time closing,
+                  const booked_matches& matches) {
+    const auto open = without_results(matches);
+    add(GROUND_CLOSED, subject, open);
+    if (open.empty() || closing.value_or(0) == 0)
+      return;
+    auto& clash = found_.back();
+    set_sentence(clash, phrase("clash.ground-closed-from",
+                               "{ground} is closed from {time} on {date, date}: {matches, list}.",
+                               {{"ground", subject},
+                                {"time", timetable::time_text(closing.value_or(0))},
+                                {"date", clash.date()},
+                                {"matches", matches_in_words(clash)}}));
+  }
+
   void check_teams(const std::vector<booked_match>& matches) {
     std::map<std::string, std::pair<const std::string*, booked_matches>> by_team;
     for (const auto& x : matches)
@@ -240,7 +258,7 @@ private:
       });
       if (own.size() > 1)
         add(TEAM_CLASH, team_name_in(first->division->list().teams(), *key),
-            is_one_tournament ? over_capacity(own, 1) : own);
+            is_one_tournament ? overlapping(own) : own);
     }
   }
 
@@ -276,42 +294,46 @@ private:
   /// Reports the matches on closed pitches of an open ground, and returns the others.
   booked_matches check_closed_pitches(const Ground& ground, scheduling::date day,
                                       const booked_matches& matches) {
+    const auto& site = closures_.of(ground);
     booked_matches others;
     std::map<std::string, booked_matches> closed;
-    for (const auto* x : matches)
-      (closures_.of(ground).is_pitch_closed(pitch_of(*x), day) ? closed[pitch_name(*x)] : others)
-        .push_back(x);
+    for (const auto* x : matches) {
+      const auto is_out
+        = !site.is_closed(x->on(day)) && site.is_pitch_closed(pitch_of(*x), x->on(day));
+      (is_out ? closed[pitch_name(*x)] : others).push_back(x);
+    }
     for (const auto& [pitch, own] : closed)
-      add(GROUND_CLOSED, pitch_title(ground, pitch), without_results(own));
+      add_closed(pitch_title(ground, pitch), site.pitch_closing(pitch_of(*own.front()), day), own);
     return others;
   }
 
-  void check_pitches(const Ground& ground, size_t pitches, const booked_matches& matches) {
+  void check_pitches(const Ground& ground, scheduling::date day, const booked_matches& matches) {
+    size_t marked_out = 0;
     std::map<std::string, booked_matches> by_pitch;
     for (const auto* x : matches) {
       // A tournament may mark out more, smaller pitches than the ground usually has.
       if (x->tournament)
-        pitches = std::max(pitches, static_cast<size_t>(x->tournament->pitches_size()));
+        marked_out = std::max(marked_out, static_cast<size_t>(x->tournament->pitches_size()));
       if (const auto name = pitch_name(*x); !name.empty())
         by_pitch[name].push_back(x);
       check_missing_pitch(*x);
     }
-    const auto crowded = over_capacity(matches, pitches);
+    const auto crowded = over_capacity(matches, [&](const booked_match& x) {
+      return std::max<size_t>(marked_out, closures_.of(ground).capacity(x.on(day)));
+    });
     add(PITCH_CLASH, ground.name(), crowded);
     const std::set<const booked_match*> reported{crowded.begin(), crowded.end()};
     for (const auto& [pitch, own] : by_pitch)
-      if (const auto both = over_capacity(own, 1);
+      if (const auto both = overlapping(own);
           !std::ranges::all_of(both, [&reported](const auto* x) { return reported.contains(x); }))
         add(PITCH_CLASH, pitch_title(ground, pitch), both);
   }
 
-  void check_ground(const Ground& ground, scheduling::date day, const booked_matches& matches) {
+  void check_ground(const Ground& ground, scheduling::date day, booked_matches matches) {
     const auto& site = closures_.of(ground);
-    if (!site.is_closed(day))
-      return check_pitches(ground, site.open_pitches(day),
-                           check_closed_pitches(ground, day, matches));
-    check_pitches(ground, site.pitches, matches);
-    add(GROUND_CLOSED, ground.name(), without_results(matches));
+    check_pitches(ground, day, check_closed_pitches(ground, day, matches));
+    std::erase_if(matches, [&](const booked_match* x) { return !site.is_closed(x->on(day)); });
+    add_closed(ground.name(), site.closing(day), matches);
   }
 
   void check_grounds(scheduling::date day, const std::vector<booked_match>& matches) {
@@ -321,16 +343,16 @@ private:
       if (x.ground)
         by_ground[x.ground->ground_id()].push_back(&x);
       else if (x.match->ground().empty() && !x.tournament
-               && closures_.at_home(*x.division, x.match->home()).is_closed(day))
+               && closures_.at_home(*x.division, x.match->home()).is_closed(x.on(day)))
         by_home_team[id_of(*x.division, x.match->home())].push_back(&x);
     for (const auto& [id, own] : by_ground)
       check_ground(*own.front()->ground, day, own);
     for (const auto& [id, own] : by_home_team) {
       const auto& first = *own.front();
-      add(GROUND_CLOSED,
-          phrase("clash.ground-of", "The ground of {team}",
-                 {{"team", team_name_in(first.division->list().teams(), first.match->home())}}),
-          without_results(own));
+      add_closed(
+        phrase("clash.ground-of", "The ground of {team}",
+               {{"team", team_name_in(first.division->list().teams(), first.match->home())}}),
+        closures_.at_home(*first.division, first.match->home()).closing(day), own);
     }
   }
 
@@ -347,7 +369,7 @@ private:
       return;
     const auto unavailable = unavailable_on(date);
     for (const auto& [account, referee] : by_account) {
-      add(REFEREE_CLASH, referee.first, over_capacity(referee.second, 1));
+      add(REFEREE_CLASH, referee.first, overlapping(referee.second));
       if (unavailable.contains(account))
         add(REFEREE_UNAVAILABLE, referee.first, without_results(referee.second));
     }

@@ -3,6 +3,7 @@
 #include "actors/league/calendar.hpp"
 #include "actors/league/ground_manager/ground_manager.hpp"
 #include "messages/league/pyramid.hpp"
+#include "server/seasons/clashes.hpp"
 
 #include <algorithm>
 
@@ -10,17 +11,27 @@ namespace touchline::server {
 
 namespace {
 
+scheduling::closure closure_of(scheduling::date_range dates, const ClosureTimes& times) {
+  scheduling::closure out{dates};
+  out.from = minutes_after_midnight(times.from_time()).value_or(0);
+  if (!times.weekdays().empty())
+    out.weekdays.reset();
+  for (const auto weekday : times.weekdays())
+    out.weekdays.set(weekday % out.weekdays.size());
+  return out;
+}
+
 /// An empty `pitch` is the whole ground.
 void add_closure(const Ground& ground, const std::string& pitch, const std::string& from,
-                 const std::string& to, scheduling::ground& site) {
+                 const std::string& to, const ClosureTimes& times, scheduling::ground& site) {
   const auto first = actors::parse_date(from);
   if (!first)
     return;
-  const scheduling::date_range dates{*first, actors::parse_date(to).value_or(*first)};
+  const auto closure = closure_of({*first, actors::parse_date(to).value_or(*first)}, times);
   if (pitch.empty() || ground.pitches().empty())
-    site.closed.push_back(dates);
+    site.closed.push_back(closure);
   else if (const auto found = actors::find_pitch(ground, pitch))
-    site.closed_pitches[static_cast<scheduling::index>(*found)].push_back(dates);
+    site.closed_pitches[static_cast<scheduling::index>(*found)].push_back(closure);
 }
 
 } // namespace
@@ -32,9 +43,9 @@ ground_closures::ground_closures(const LeagueSeason& season) : pyramid_{season.l
     auto& site = sites_[ground.ground_id()];
     site.pitches = static_cast<uint32_t>(std::max(ground.pitches_size(), 1));
     for (const auto& x : ground.closed())
-      add_closure(ground, {}, x.start(), x.end(), site);
+      add_closure(ground, {}, x.start(), x.end(), x.times(), site);
     for (const auto& x : ground.closed_pitches())
-      add_closure(ground, x.pitch(), x.dates().start(), x.dates().end(), site);
+      add_closure(ground, x.pitch(), x.dates().start(), x.dates().end(), x.dates().times(), site);
   }
   for (const auto& entry : season.divisions())
     for (const auto& by_club : entry.closed()) {
@@ -42,7 +53,7 @@ ground_closures::ground_closures(const LeagueSeason& season) : pyramid_{season.l
       const auto known = grounds.find(site);
       const auto& ground = known == grounds.end() ? Ground::default_instance() : *known->second;
       for (const auto& x : by_club.days())
-        add_closure(ground, x.pitch(), x.from(), x.to(), sites_[site]);
+        add_closure(ground, x.pitch(), x.from(), x.to(), x.times(), sites_[site]);
     }
 }
 

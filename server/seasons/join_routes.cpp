@@ -86,7 +86,8 @@ const Item* find_namesake(const Item& item, const google::protobuf::RepeatedPtrF
 }
 
 bool are_same_dates(const DateRange& a, const DateRange& b) {
-  return a.start() == b.start() && a.end() == b.end();
+  return a.start() == b.start() && a.end() == b.end()
+         && a.times().SerializeAsString() == b.times().SerializeAsString();
 }
 
 /// Both leagues describe the same place, so the host's address and pitches win.

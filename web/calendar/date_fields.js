@@ -7,13 +7,15 @@ import { texts } from './texts/calendar.js';
 
 export const noDates = { start: '', end: '', reason: '' };
 
+/** @typedef {(range: any, set: (range: any) => void, name: string) => any} MoreFields */
+
 /**
  * A list of DateRange. A range that was added has to be filled in or removed.
  * @param {{name: string, ranges: Api.DateRange[], change: (ranges: Api.DateRange[]) => void, add: string,
- *   hasReason?: boolean, fewest?: number, above?: (range: any, set: (range: any) => void, name: string) => any}} properties
- *   `add` is the text of the button. `above` gives a further field for each range.
+ *   hasReason?: boolean, fewest?: number, above?: MoreFields, below?: MoreFields}} properties
+ *   `add` is the text of the button. `above` and `below` give further fields beside each range's dates.
  */
-export function dateRanges({ name, ranges, change, add, hasReason = false, fewest = 0, above }) {
+export function dateRanges({ name, ranges, change, add, hasReason = false, fewest = 0, above, below }) {
   /** @param {Api.DateRange} range */
   const row = (range, i) => {
     const field = (part, more) =>
@@ -23,14 +25,17 @@ export function dateRanges({ name, ranges, change, add, hasReason = false, fewes
         change: value => change(replaced(ranges, i, { ...range, [part]: value })),
         ...more
       });
+    /** @param {MoreFields} [fields] */
+    const further = fields => fields?.(range, x => change(replaced(ranges, i, x)), `${name}-${i}`);
     return removable(
       range.reason || texts.theseDates,
       ranges.length > fewest && (() => change(without(ranges, i))),
-      above?.(range, x => change(replaced(ranges, i, x)), `${name}-${i}`),
+      further(above),
       pair(
         field('start', { label: texts.from, type: 'date', required: true }),
         field('end', { label: texts.to, type: 'date', min: range.start })
       ),
+      further(below),
       hasReason && field('reason', { label: texts.reason, maxlength: 100, note: publishedText() })
     );
   };

@@ -1,4 +1,5 @@
 // The dates on which a team's ground is closed.
+import { closureTimesFields, savedTimes, timesText } from '../calendar/closure_times.js';
 import { Form } from '../signed_in/forms.js';
 import { pair, problem, row, rowList, selectField, textField } from '../components/controls.js';
 import { Component, el, p } from '../components/elements.js';
@@ -15,7 +16,7 @@ import { texts } from './texts/club.js';
 
 /** @import { Team } from './own_matches.js' */
 
-const blank = { from: '', to: '', pitch: '', reason: '' };
+const blank = { from: '', to: '', pitch: '', reason: '', times: undefined };
 
 /** @typedef {{own: Team}} ClosuresCardProperties */
 
@@ -37,7 +38,8 @@ export class ClosuresCard extends Component {
     const pitches = readGrounds(where)({ home: team })?.pitches ?? [];
     const save = all => send({ method: 'PUT', path, body: { days: all }, about: path, label: words.title, shown: all });
     const add = () => {
-      save([...days, { ...state, reason: state.reason.trim() }]);
+      const { times, reason, ...dates } = state;
+      save([...days, { ...dates, reason: reason.trim(), ...savedTimes(times) }]);
       return { ok: true };
     };
     const field = (name, label, more) =>
@@ -46,7 +48,7 @@ export class ClosuresCard extends Component {
       row(
         {
           title: x.to && x.to !== x.from ? `${day(x.from)} – ${day(x.to)}` : day(x.from),
-          detail: [x.pitch, x.reason].filter(Boolean).join(' · ')
+          detail: [x.pitch, timesText(x.times), x.reason].filter(Boolean).join(' · ')
         },
         removeButton(words.remove(day(x.from)), () => save(days.filter(y => y !== x)))
       );
@@ -69,6 +71,7 @@ export class ClosuresCard extends Component {
           field('from', words.from, { type: 'date', required: true, min: today() }),
           field('to', words.to, { type: 'date', min: state.from })
         ),
+        closureTimesFields({ name: 'closure', times: state.times, change: times => this.setState({ times }) }),
         field('reason', office.fields.reason, { maxlength: 300, note: audienceNote('ground.close', 'days', 'reason') })
       ),
       problem(refusal(path)?.sentence)

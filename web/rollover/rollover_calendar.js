@@ -1,5 +1,6 @@
 // Next season's calendar and draft, as they follow from a rollover's plan.
 import { withKnownTeams } from '../calendar/calendar_form.js';
+import { savedTimes } from '../calendar/closure_times.js';
 import { requestDraft } from '../setup/draft_summary.js';
 import { divisionsOf, teamId } from '../signed_in/league_season.js';
 import { fewestTeams } from '../calendar/scheduling_rules.js';
@@ -26,6 +27,12 @@ export const playing = plan => plan.divisions.filter(x => x.teams.length > 0);
 export const plannedTeams = plan => plan.divisions.flatMap(x => x.teams.map(({ team, name }) => ({ id: team, name })));
 
 /**
+ * Whether a club's closure takes the whole ground for whole dates, which a scheduling rule can express.
+ * @param {Api.ClosedDays} x
+ */
+const isTotal = x => !x.pitch && !savedTimes(x.times).times;
+
+/**
  * Dates on which clubs have said that their whole grounds will be closed, as rules.
  * @param {Api.LeagueSeason} season
  */
@@ -35,28 +42,41 @@ const closureRules = (season, since) =>
       entry.closed.map(({ team, days }) => ({
         kind: 'NOT_AT_HOME',
         teams: [teamId(season.league.pyramid, where.league, team)],
-        dates: days.filter(x => !x.pitch && (x.to || x.from) >= since).map(x => ({ start: x.from, end: x.to }))
+        dates: days.filter(x => isTotal(x) && (x.to || x.from) >= since).map(x => ({ start: x.from, end: x.to }))
       }))
     )
     .filter(x => x.dates.length > 0);
 
 /**
- * The grounds that gain closures when those that clubs have entered for single pitches are added.
+ * The grounds that gain closures when those that clubs have entered for single pitches, weekdays or times are added.
  * A club's closures belong to one season, but a ground's also apply in the next.
  * @param {Api.LeagueSeason} season The LeagueSeason that is over.
  * @param {string} since The first date of the next season.
  */
 export const groundsWithClubClosures = (season, since) =>
   season.grounds.flatMap(ground => {
+    /**
+     * @param {Api.ClosedDays} x
+     * @param {Api.DateRange} [dates]
+     */
+    const hasDates = (x, dates) =>
+      dates?.start === x.from && dates.end === x.to && JSON.stringify(dates.times) === JSON.stringify(x.times);
     /** @param {Api.ClosedDays} x */
-    const isKnown = x =>
-      ground.closed_pitches.some(y => y.pitch === x.pitch && y.dates?.start === x.from && y.dates.end === x.to);
+    const isNew = x =>
+      x.pitch
+        ? ground.pitches.includes(x.pitch) &&
+          !ground.closed_pitches.some(y => y.pitch === x.pitch && hasDates(x, y.dates))
+        : !ground.closed.some(y => hasDates(x, y));
+    /** @param {Api.ClosedDays} x */
+    const datesOf = x => ({ start: x.from, end: x.to, reason: '', ...savedTimes(x.times) });
     const added = season.divisions
       .flatMap(entry => entry.closed.filter(x => entry.home_grounds[x.team] === ground.ground_id))
       .flatMap(x => x.days)
-      .filter(x => ground.pitches.includes(x.pitch) && (x.to || x.from) >= since && !isKnown(x))
-      .map(x => ({ pitch: x.pitch, dates: { start: x.from, end: x.to, reason: '' } }));
-    return added.length ? [{ ...ground, closed_pitches: [...ground.closed_pitches, ...added] }] : [];
+      .filter(x => !isTotal(x) && (x.to || x.from) >= since && isNew(x));
+    if (added.length === 0) return [];
+    const ofPitches = added.filter(x => x.pitch).map(x => ({ pitch: x.pitch, dates: datesOf(x) }));
+    const closed = [...ground.closed, ...added.filter(x => !x.pitch).map(datesOf)];
+    return [{ ...ground, closed, closed_pitches: [...ground.closed_pitches, ...ofPitches] }];
   });
 
 /**

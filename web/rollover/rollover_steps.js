@@ -185,7 +185,7 @@ export class Rollover extends Component {
         return !calendar ? undefined : send({ method: 'PUT', path, body: { calendar }, label });
       },
       ...groundsWithClubClosures(this.props.season, calendar?.start ?? today()).map(
-        x => () => saveGround(where, x, { closed_pitches: x.closed_pitches })
+        x => () => saveGround(where, x, { closed: x.closed, closed_pitches: x.closed_pitches })
       ),
       () => {
         const body = { ...request, next_season, fingerprint, fixtures };

@@ -122,7 +122,8 @@ export function formatFields(values, set, { rules, teams }) {
       }),
       selectField({
         ...bound(values, set, 'halving', texts.carried),
-        options: Object.entries(texts.halving)
+        options: Object.entries(texts.halving),
+        note: values.halving === 'sections' && texts.sectionsNote
       }),
       textField({ ...bound(values, set, 'start', texts.start), type: 'date', note: texts.startNote })
     ]

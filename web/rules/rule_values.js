@@ -1,6 +1,12 @@
 // Between a division's rules as the server has them and the values of the rules form.
 import { usualMeetings } from '../shared/result_rules.js';
 
+/** @param {Api.Split} [split] */
+function carriedAt(split) {
+  if (split?.points_halved) return split.rounded_up ? 'up' : 'down';
+  return split?.section_results_only ? 'sections' : 'none';
+}
+
 /**
  * The values of the form. Numbers are texts, as they are typed.
  * @param {Api.SeasonRules} rules
@@ -23,7 +29,7 @@ export function valuesOf(rules, table, teams) {
     hasSplit: Boolean(split),
     sizes: (split?.sizes ?? [Math.ceil(teams / 2), Math.floor(teams / 2)]).join(', '),
     splitMeetings: String(split?.meetings || 1),
-    halving: !split?.points_halved ? 'none' : split.rounded_up ? 'up' : 'down',
+    halving: carriedAt(split),
     start: split?.start ?? '',
     resultsStand: results_stand_from > 0,
     share: String(results_stand_from || 50)
@@ -56,8 +62,10 @@ export const rulesOf = x => ({
     ? {
         sizes: (x.sizes.match(/\d+/gu) ?? []).map(Number),
         meetings: Number(x.splitMeetings),
-        points_halved: x.halving !== 'none',
+        points_halved: ['up', 'down'].includes(x.halving),
         rounded_up: x.halving === 'up',
+        // A server refuses this field until its upgrade is finished.
+        ...(x.halving === 'sections' ? { section_results_only: true } : {}),
         start: x.start
       }
     : null

@@ -88,6 +88,8 @@ function reviewOf(change) {
 function savedRule(name, value) {
   const { saved, tieBreaks } = texts;
   if (name === 'tie_breaks') return saved.tie_breaks(value.map(x => tieBreaks[x]).join(saved.tieBreakSeparator));
+  if (name === 'split' && value?.section_results_only)
+    return `${saved.split(value.sizes, false, false)} ${saved.sectionResults}`;
   if (name === 'split') return saved.split(value?.sizes, value?.points_halved, value?.rounded_up);
   if (name !== 'points') return saved[name](value);
   return saved.points(value.win, value.draw, value.loss, value.shootout_win, value.shootout_loss, value.bonuses);

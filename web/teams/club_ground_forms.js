@@ -1,6 +1,7 @@
 // The forms of one club and of one ground. One with revision 0 is created when it is saved.
 import { action, buttonRow, problem, selectField, textField } from '../components/controls.js';
 import { Component, div, el, fieldset, legend } from '../components/elements.js';
+import { closureTimesFields, savedTimes } from '../calendar/closure_times.js';
 import { dateRanges } from '../calendar/date_fields.js';
 import { Form } from '../signed_in/forms.js';
 import { pitchesField } from '../setup/group_editor.js';
@@ -91,7 +92,7 @@ const closuresOf = ground => [...ground.closed, ...ground.closed_pitches.map(x =
  * @param {Api.Ground} before
  */
 function closureFields(closures, before) {
-  const datesOf = ({ start, end, reason }) => ({ start, end, reason });
+  const datesOf = ({ start, end, reason, times }) => ({ start, end, reason, ...savedTimes(times) });
   const ofPitches = closures.filter(x => x.pitch).map(x => ({ pitch: x.pitch, dates: datesOf(x) }));
   return {
     closed: closures.filter(x => !x.pitch).map(datesOf),
@@ -122,6 +123,8 @@ function closuresField(values, change) {
       add: texts.addClosed,
       hasReason: true,
       above: pitchField,
+      below: (closure, set, name) =>
+        closureTimesFields({ name, times: closure.times, change: times => set({ ...closure, times }) }),
       change: closures => change({ closures })
     })
   );

@@ -1,5 +1,6 @@
 #include "actors/league/ground_manager/ground_manager.hpp"
 
+#include "actors/league/closure_times.hpp"
 #include "actors/league/team_groups.hpp"
 #include "messages/league/field_mask.hpp"
 #include "messages/league/field_names.hpp"
@@ -42,7 +43,7 @@ std::optional<phrase> check_pitch_closure(const Ground& ground, const PitchClosu
                   "{ground} has no pitch called \"{pitch}\". Choose one of its pitches, or close "
                   "the whole ground.",
                   {{"ground", excerpt(ground.name())}, {"pitch", excerpt(closure.pitch())}});
-  return check_date_range(closure.dates());
+  return check_closure(closure.dates());
 }
 
 void drop_closures_of_removed_pitches(const Ground& before, Ground& after) {
@@ -95,7 +96,7 @@ std::optional<phrase> check_closures(const Ground& ground) {
                   "A ground can have at most {limit} closures. Remove some that are in the past.",
                   {{"limit", max_ground_closures}});
   for (const auto& range : ground.closed())
-    if (auto wrong = check_date_range(range))
+    if (auto wrong = check_closure(range))
       return wrong;
   for (const auto& x : ground.closed_pitches())
     if (auto wrong = check_pitch_closure(ground, x))

@@ -2,6 +2,7 @@
 
 #include "actors/league/age_limits.hpp"
 #include "actors/league/calendar.hpp"
+#include "actors/league/closure_times.hpp"
 #include "actors/league/local_date.hpp"
 #include "actors/league/match_desk/age_checks.hpp"
 #include "actors/league/match_desk/carried/carried_suspensions.hpp"
@@ -98,6 +99,8 @@ std::optional<phrase> check_closed(const ClosedDays& x) {
     return not_a_date(is_from_wrong ? x.from() : x.to());
   if (!x.to().empty() && x.to() < x.from())
     return dates_reversed(x.from(), x.to());
+  if (auto wrong = check_closure_times(x.times(), x.from(), x.to()))
+    return wrong;
   if (auto wrong
       = x.pitch().empty() ? std::nullopt : check_name(field_names::pitch_name, x.pitch()))
     return wrong;

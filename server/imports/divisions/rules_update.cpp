@@ -195,7 +195,8 @@ private:
                     "The file splits the division differently. The season keeps its section "
                     "'{section}' unchanged.",
                     {{"section", group.name()}}));
-    if (rules_.split().points_halved() || !later_points_.empty())
+    if (rules_.split().points_halved() || rules_.split().section_results_only()
+        || !later_points_.empty())
       return;
     if (is_halved && season_.teams_size() <= static_cast<int>(league::max_teams))
       later_points_ = halved_points(file_, at_split);

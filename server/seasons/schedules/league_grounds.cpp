@@ -67,19 +67,11 @@ void read_new_division(optional_reads& reads, LeagueSeason& season, const std::s
   }
 }
 
-std::vector<timetable::day_range> day_ranges(const scheduling::date_ranges& ranges) {
-  std::vector<timetable::day_range> out;
-  for (const auto& x : ranges)
-    out.push_back({x.first, x.last});
-  return out;
-}
-
 void add_pitches(const std::string& name, const scheduling::ground& site,
                  timetable::known_grounds& to) {
   if (site.pitches > 1)
     to.pitches[name] = site.pitches;
-  for (const auto& [pitch, dates] : site.closed_pitches)
-    to.closed_pitches[name].push_back(day_ranges(dates));
+  to.sites[name] = site;
 }
 
 /// A mended list keeps a match's pitch, so it must not know those that cannot be used.
@@ -90,7 +82,9 @@ FixtureList without_lost_pitches(const LeagueSeason& season, const LeagueSeason:
     const auto day = plan_date(x.date());
     if (const auto* ground = ground_of(season, entry, x);
         day && ground && is_open(x)
-        && !closures.of(*ground).offers(pitch_at(*ground, entry.list(), x), *day))
+        && !closures.of(*ground).offers(
+          pitch_at(*ground, entry.list(), x),
+          {*day, plan_time(x.time()), match_minutes(season.calendar())}))
       x.clear_pitch();
   }
   return list;
@@ -108,7 +102,7 @@ void add_own_division(const LeagueSeason& season, const LeagueSeason::Entry& ent
     out.teams.push_back(x.name());
     out.keys[x.name()] = x.team();
     out.grounds.of_team[x.name()] = ground ? ground->name() : std::string{};
-    out.grounds.closed[x.name()] = day_ranges(closures.at_home(entry, x.team()).closed_dates());
+    out.grounds.home_sites[x.name()] = closures.at_home(entry, x.team());
   }
   for (const auto& x : list.fixtures()) {
     const auto day = plan_date(x.date().empty() ? x.postponed_from() : x.date());
@@ -157,6 +151,7 @@ tl::expected<wished_season, refusal> read_wished_season(entity_access& access,
       add_other_division(*whole, entry, out.grounds);
   for (const auto& x : whole->grounds())
     add_pitches(x.name(), closures.of(x), out.grounds);
+  out.grounds.match_minutes = match_minutes(whole->calendar());
   out.time_zone = whole->league().settings().time_zone();
   if (out.time_zone.empty() && out.now)
     out.time_zone = out.now->rules().time_zone();

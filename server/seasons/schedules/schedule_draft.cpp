@@ -129,9 +129,9 @@ std::optional<phrase> check_draft_grounds(const DraftRequest& asked) {
     return phrase("schedule.too-many-grounds", "A league can have at most {most} grounds.",
                   {{"most", actors::max_grounds}});
   for (const auto& x : asked.grounds()) {
-    for (const auto& wrong : {check_key(field_names::ground_id, x.ground_id()),
-                              check_name(field_names::ground_name, x.name()),
-                              actors::check_periods(x.closed()), actors::check_team_ids(x.teams())})
+    for (const auto& wrong :
+         {check_key(field_names::ground_id, x.ground_id()),
+          check_name(field_names::ground_name, x.name()), actors::check_team_ids(x.teams())})
       if (wrong)
         return wrong;
     if (auto wrong = actors::check_closures(x))

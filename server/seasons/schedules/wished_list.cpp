@@ -194,9 +194,8 @@ tl::expected<drafted_list, std::string> draft_list(const std::string& text,
                      + (about.now ? kept_lines(*about.now, today) : std::string{});
   auto grounds = about.grounds;
   // What has been played stays, even at a ground that was closed.
-  for (auto& [team, closed] : grounds.closed)
-    for (auto& x : closed)
-      x.first = about.now ? std::max(x.first, today) : x.first;
+  if (about.now)
+    grounds.closed_since = today;
   auto wishes
     = timetable::read_wishes(lines, today, about.teams, grounds,
                              usual_meetings(about.now ? about.now->rules() : SeasonRules{}));

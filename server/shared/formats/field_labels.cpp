@@ -103,6 +103,8 @@ phrase label_of_field(const std::string& name) {
     {"sizes", phrase("history.label-sizes", "Teams in each section after the split")},
     {"points_halved", phrase("history.label-points-halved", "Points halved at the split")},
     {"rounded_up", phrase("history.label-rounded-up", "Halved points rounded up")},
+    {"section_results_only",
+     phrase("history.label-section-results-only", "Only results within each section count")},
     {"results_stand_from",
      phrase("history.label-results-stand-from",
             "Percentage of matches after which a withdrawn team's results stand")},

@@ -54,6 +54,24 @@ test('one of three pitches is closed for a month in at most 20 taps', async () =
   ]);
 });
 
+test('a ground is closed on Sunday afternoons, and its match kicks off earlier', async () => {
+  const league = await parkLeague(api, 'lamps', [[1, pitches[0]]], ['10:30', '09:00']);
+  const taps = new Taps(await secretary.phone('/league/lamps.1/2099-00/teams'));
+  for (const name of ['Grounds', /^Edit/u, 'Add closed dates']) await taps.tap(name);
+  await taps.fill('closed-0-start', sunday(0));
+  await taps.fill('closed-0-end', sunday(6));
+  for (const name of ['Only on some weekdays or from a certain time', 'Sunday', 'Tuesday'])
+    await taps.tap(taps.page.getByLabel(name));
+  await taps.fill('closed-0-from-time', '12:00');
+  await checkPage(taps.page, 'close-on-weekdays', { whole: true });
+  await taps.tap('Save');
+  await sees(taps.page, 'Park is closed from 12:00 on');
+  await taps.tap('Find new dates');
+  await sees(taps.page, '09:00');
+  const { grounds } = await api('GET', league.season);
+  assert.deepEqual(grounds[0].closed[0].times, { weekdays: [2, 7], from_time: '12:00' });
+});
+
 test('a club closes one pitch, and it stays closed next season', async () => {
   const league = await new FinishedLeague(api, 'vale').create();
   await api('POST', '/v1/pyramids/vale/grounds', { name: 'Rec', pitches: pitches.slice(0, 2), teams: ['ash'] });
@@ -64,13 +82,23 @@ test('a club closes one pitch, and it stays closed next season', async () => {
   await club.fill('to', dates.end);
   await club.tap('Add closure');
   await club.page.getByRole('listitem').filter({ hasText: 'Pitch 1' }).waitFor();
+  await club.fill('from', dates.start);
+  await club.fill('to', dates.end);
+  for (const name of ['Only on some weekdays or from a certain time', 'Tuesday'])
+    await club.tap(club.page.getByLabel(name));
+  await club.fill('closure-from-time', '18:00');
   await checkPage(club.page, 'club-closes-a-pitch', { whole: true });
-  await eventually(async () => (await secretary.season('vale', last)).divisions[0].closed.length, 'the closure');
+  await club.tap('Add closure');
+  await sees(club.page, 'every Tuesday from 18:00');
+  const closures = async () => (await secretary.season('vale', last)).divisions[0].closed[0]?.days.length;
+  await eventually(async () => (await closures()) === 2, 'the closures');
 
   const taps = new Taps(await secretary.phone(`/league/vale.1/${last}/rollover`));
   for (const name of ['Continue to dates', 'Draft fixtures', `Start ${next}`]) await taps.tap(name);
   await taps.page.waitForURL(`**/${next}/schedule`);
-  assert.deepEqual((await secretary.season('vale', next)).grounds[0].closed_pitches, [{ pitch: 'Pitch 1', dates }]);
+  const [ground] = (await secretary.season('vale', next)).grounds;
+  assert.deepEqual(ground.closed_pitches, [{ pitch: 'Pitch 1', dates }]);
+  assert.deepEqual(ground.closed, [{ ...dates, times: { weekdays: [2], from_time: '18:00' } }]);
   const { fixtures } = await api('GET', league.path(1, next, '/fixtures'));
   assert.deepEqual(new Set(fixtures.filter(x => x.home === 'ash').map(x => x.pitch)), new Set(['Pitch 2']));
 });

@@ -158,6 +158,30 @@ test('meeting more often adds the missing matches without dates', async () => {
   for (const x of added) assert.equal(x.state, x.home === 'dale' ? 'AWARDED' : 'POSTPONED');
 });
 
+test('a split keeps only the results within each section', async () => {
+  await makeDivision('halves', 'Premier');
+  await play('halves');
+  await eventually(async () => (await listOf('halves')).complete, 'the end of the season');
+  const page = await phone('halves', 'rules');
+  await page.check('[name=hasSplit]');
+  await page.selectOption('[name=halving]', 'Keep results within each section');
+  await checkPage(page, 'rules-section-results', { whole: true });
+  await press(page, 'Save rules');
+  await press(page, 'Confirm and save');
+  await sees(page, 'The division splits into sections of 2 and 2 teams. Only results within each section will count.');
+  await page.click('text=Show table');
+  await showsRows(page, [
+    '# Team P W D L GD Pts',
+    'Top half',
+    '1 AFC Ash 1 1 0 0 +1 3',
+    '2 Bay United 1 0 0 1 −1 0',
+    'Bottom half',
+    '3 Cove Rovers Reserves 1 1 0 0 +1 3',
+    '4 Dale 1 0 0 1 −1 0'
+  ]);
+  await sees(page, 'Only results between teams in the same section count.');
+});
+
 test('a finished division splits, with halved points rounded up and a deduction explained', async () => {
   await makeDivision('split', 'Premier');
   await ask('PUT', '/v1/pyramids/split/seasons/2022-23/calendar', {

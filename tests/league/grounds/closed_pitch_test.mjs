@@ -208,3 +208,92 @@ test('the preview of an import warns about a closed pitch', async () => {
   });
   assert.match((await reply.json()).notes.join(), /Park, Pitch 3 is closed on/u);
 });
+
+const atTimes = (times, first = 0, last = 3) => ({ start: sunday(first), end: sunday(last), times });
+const closeGround = (league, times, ...weeks) =>
+  api('PATCH', league.ground, { ground: { closed: [atTimes(times, ...weeks)] } });
+
+test('a closure applies only on its weekdays, and to matches that would not be over by its time', async () => {
+  const league = await makeLeague([[1, one]], ['10:30', '09:00']);
+  for (const [times, expected] of [
+    [{ weekdays: [1, 2, 6] }, []],
+    [{ weekdays: [2, 7] }, ['GROUND_CLOSED Park']],
+    [{ from_time: '12:30' }, []],
+    [{ weekdays: [2], from_time: '10:00' }, []],
+    [{ weekdays: [7], from_time: '12:29' }, ['GROUND_CLOSED Park']]
+  ]) {
+    await closeGround(league, times);
+    assert.deepEqual(await clashesOf(league), expected, JSON.stringify(times));
+  }
+  assert.match((await api('GET', league.season)).clashes[0].text, /^Park is closed from 12:29 on/u);
+  await eventually(async () => {
+    const { entries } = await api('GET', `${league.season}/history`);
+    return /22 November on Sundays from 12:29/u.test(JSON.stringify(entries[0]));
+  }, 'the history entry');
+  assert.deepEqual(await rearrange(league), ['1 09:00 Pitch 1']);
+  await closeGround(league, { weekdays: [7], from_time: '10:00' });
+  assert.deepEqual(await rearrange(league), ['4 10:30 Pitch 1']);
+});
+
+test('pitches that close early still take the matches that end in time', async () => {
+  const league = await makeLeague([
+    [0, ''],
+    [0, ''],
+    [0, '']
+  ]);
+  const move = (division, time) =>
+    api('PATCH', `/v1/leagues/${league.key}.${division}/seasons/2099-00/fixtures/1`, { time });
+  await close(league, { pitch: one, dates: atTimes({ from_time: '12:30' }) });
+  const days = [{ from: sunday(0), pitch: two, times: { weekdays: [7], from_time: '12:30' } }];
+  await api('PUT', `/v1/leagues/${league.key}.1/seasons/2099-00/teams/home1/closed-days`, { days });
+  await move(1, '11:00');
+  assert.deepEqual(await clashesOf(league), []);
+  assert.deepEqual((await api('POST', `${league.season}/rearrangement`, {})).matches, []);
+  await move(2, '11:30');
+  assert.deepEqual(await clashesOf(league), ['PITCH_CLASH Park']);
+  assert.deepEqual(await rearrange(league), ['0 11:00', '0 10:30 Pitch 1', '0 10:30']);
+});
+
+test('drafts keep to the hours in which a ground is open', async () => {
+  const league = await makeLeague([
+    [0, one],
+    [0, two],
+    [1, three]
+  ]);
+  const { divisions } = await api('GET', league.season);
+  const dates = atTimes({ weekdays: [7], from_time: '13:00' }, 52, 55);
+  await close(league, { pitch: one, dates }, { pitch: two, dates });
+  await closeGround(league, { from_time: '15:00' }, 52, 55);
+  const draft = await api('POST', `/v1/pyramids/${league.key}/seasons/2100-01/draft`, {
+    calendar: { start: sunday(52), end: sunday(53), days: [{ weekday: 7, kick_offs: ['14:00', '12:00', '11:00'] }] },
+    divisions: divisions.map(x => ({ league: x.division.league, name: x.division.name, teams: x.list.teams }))
+  });
+  assert.deepEqual([draft.problems, draft.warnings], [[], []]);
+  const atPark = draft.lists.flatMap(x => x.fixtures).filter(x => x.home.startsWith('home'));
+  assert.equal(atPark.length, 3);
+  for (const x of atPark) assert.match(`${x.time} ${x.pitch}`, /^(11:00 Pitch .|12:00 Pitch 3)$/u);
+
+  const wishes = `days: Sunday 10:30\nfrom: ${sunday(0)}\nuntil: ${sunday(20)}`;
+  const path = `/v1/leagues/${league.key}.1/seasons/2099-00/fixtures/draft`;
+  for (const [from_time, stays] of [
+    ['12:30', true],
+    ['12:00', false]
+  ]) {
+    await closeGround(league, { weekdays: [7], from_time });
+    const { list } = await api('POST', path, { wishes, seconds: 1 });
+    assert.equal(list.fixtures.find(x => x.home === 'home1').date <= sunday(3), stays, from_time);
+  }
+});
+
+test('weekdays and times are checked, and only closures can have them', async () => {
+  const league = await makeLeague([[0, one]]);
+  const statusOf = async (...request) => (await server.ask('op', ...request)).status;
+  const closedDays = `/v1/leagues/${league.key}.1/seasons/2099-00/teams/home1/closed-days`;
+  for (const times of [{ weekdays: [0] }, { weekdays: [7, 7] }, { weekdays: [2] }, { from_time: '24:00' }]) {
+    const ground = { closed: [{ start: sunday(0), times }] };
+    assert.equal(await statusOf('PATCH', league.ground, { ground }), 422, JSON.stringify(times));
+    assert.equal(await statusOf('PUT', closedDays, { days: [{ from: sunday(0), times }] }), 422, JSON.stringify(times));
+  }
+  const calendar = { ...(await api('GET', `${league.season}/calendar`)), closed: [atTimes({ weekdays: [7] })] };
+  assert.equal(await statusOf('PUT', `${league.season}/calendar`, { calendar }), 422);
+});

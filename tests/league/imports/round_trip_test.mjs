@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
 import { ImportedLeague } from '../../support/league/imported_league.mjs';
-import { playedBy } from '../../support/league/small_leagues.mjs';
+import { playedBy, settles } from '../../support/league/small_leagues.mjs';
 import { startServer } from '../../support/league/town_league.mjs';
 
 /** The fields that a copy does not keep, with the reasons. */
@@ -203,6 +203,36 @@ test('a split stays as it was made, after a correction, a removed result and a w
   await assertRoundTrips(league, 1, ['fixtures.csv', 'fixtures']);
   const causes = async x => (await x.matches(1)).map(match => match.cause).sort();
   assert.deepEqual(await causes(await league.copy(1)), await causes(league));
+});
+
+test('a split can keep only the results within each section, in the table, the forecast and a copy', async () => {
+  const league = await create(['ash birch cedar damson']);
+  const setSplit = more =>
+    league.ask('PATCH', league.path(1), { rules: { split: { sizes: [2, 2], section_results_only: true, ...more } } });
+  const rows = async () => (await league.table(1)).rows.map(x => `${x.team} ${x.played} ${x.goals_for} ${x.points}`);
+  assert.equal((await setSplit({ points_halved: true })).status, 422);
+  assert.equal((await setSplit()).status, 200);
+  await league.send('POST', league.path(1, '/adjustments'), { team: 'cedar', points: -1, reason: 'Late' });
+  await league.playOut(1);
+  await settles(rows, ['ash 2 2 6', 'birch 2 0 0', 'cedar 2 2 5', 'damson 2 0 0'], 'the sections');
+  assert.equal((await league.table(1)).note, 'Only results between teams in the same section count.');
+
+  const { teams } = await league.send('GET', league.path(1, '/forecast?runs=200'));
+  assert.deepEqual(
+    teams.map(x => [x.points, x.low_points >= x.points && x.high_points <= x.points + 3, x.chances.champion.proved]),
+    [6, 0, 5, 0].map((points, i) => [points, true, i === 0 ? 'certain' : 'impossible'])
+  );
+  await assertRoundTrips(league, 1, ['fixtures.csv']);
+
+  const between = async (home, away) => (await league.matches(1)).find(x => x.home === home && x.away === away).number;
+  for (const away of ['damson', 'birch'])
+    await league.send('PUT', league.path(1, '/results'), { number: await between('ash', away), score: { away: 4 } });
+  for (const x of (await league.matches(1)).slice(12)) await league.result(1, x, 0, 0);
+  await settles(rows, ['birch 3 4 4', 'ash 3 1 4', 'cedar 3 2 6', 'damson 3 0 1'], 'the final table');
+  const positions = await league.send('GET', league.path(1, '/positions'));
+  // Before the split, every result counted.
+  assert.deepEqual(positions.teams[0].points.slice(5, 6).concat(positions.teams[0].points.at(-1)), [15, 4]);
+  assert.equal((await league.table(1)).complete, true);
 });
 
 test('a split without a team that had left, in a season that ended early', async () => {

@@ -208,12 +208,13 @@ BOOST_AUTO_TEST_CASE(a_play_off_on_a_closed_pitch_keeps_its_date_after_the_seaso
 
 BOOST_AUTO_TEST_CASE(a_ground_is_closed_while_all_of_its_pitches_are) {
   const auto days = [](int first, int last) {
-    return scheduling::date_range{day_of(sunday(first)), day_of(sunday(last))};
+    return scheduling::closure{{day_of(sunday(first)), day_of(sunday(last))}};
   };
   const scheduling::ground park{
     2, {}, {{0, {days(1, 3), days(3, 6)}}, {1, {days(2, 4), days(6, 9)}}}};
-  for (auto day = days(0, 0).first; day < days(10, 10).first; day += std::chrono::days{1})
-    BOOST_TEST(scheduling::includes(park.closed_dates(), day) == park.is_closed(day));
+  const scheduling::date_ranges both{days(2, 4).dates, days(6, 6).dates};
+  for (auto day = day_of(sunday(0)); day < day_of(sunday(10)); day += std::chrono::days{1})
+    BOOST_TEST(scheduling::includes(both, day) == park.is_closed({day, 600, 120}));
 }
 
 BOOST_AUTO_TEST_CASE(a_match_goes_to_the_date_that_a_rule_fixes) {

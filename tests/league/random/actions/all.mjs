@@ -1,5 +1,6 @@
 // Every action of the random tester. docs/reference/testing.md says how to add one.
 import { actions as bankLines } from './bank_lines.mjs';
+import { actions as closures } from './closures.mjs';
 import { actions as clubs } from './clubs.mjs';
 import { actions as cups } from './cups.mjs';
 import { actions as detours } from './detours.mjs';
@@ -37,6 +38,7 @@ import { actions as time } from './time.mjs';
 /** @type {Record<string, Action>} */
 export const actions = {
   ...bankLines,
+  ...closures,
   ...clubs,
   ...cups,
   ...detours,

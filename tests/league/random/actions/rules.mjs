@@ -27,6 +27,7 @@ async function planSplit(league) {
   const key = random.pick(league.divisions.filter(x => isLargeEnough(x) && !league.list(x).rules.split));
   const sizes = [2, league.list(key).teams.length - league.list(key).rules.moved.length - 2];
   const split = { sizes, meetings: 1 + random.below(2), points_halved: random.chance(0.5) };
+  if (!split.points_halved && random.chance(0.6)) split.section_results_only = true;
   return (await league.send('PATCH', league.path(key), { rules: { split } })).ok;
 }
 

@@ -9,7 +9,7 @@ const closedPitchIsFree = invariant('no match stays on a closed pitch');
 const pitchChangesFirst = invariant('a match changes pitch before it changes date');
 const othersStay = invariant('finding new dates leaves matches without a clash alone');
 
-const rec = 'the-rec';
+export const rec = 'the-rec';
 
 async function postponeDay(league) {
   const date = unplayedMatch(league).match.date || anyDate(league);
@@ -24,9 +24,9 @@ async function postponeDay(league) {
   return (await league.send('POST', league.seasonPath('/changes'), { divisions, close: [{ start: date }] })).ok;
 }
 
-const everyMatch = league => league.competitions.flatMap(key => league.matches(key).map(x => ({ key, ...x })));
+export const everyMatch = league => league.competitions.flatMap(key => league.matches(key).map(x => ({ key, ...x })));
 
-const clashesOf = (league, { key, number }) =>
+export const clashesOf = (league, { key, number }) =>
   league.now.clashes.filter(x => x.matches.some(y => y.league === key && y.number === number));
 
 /**
@@ -43,7 +43,7 @@ function givesWay(match, proposal) {
 }
 
 /** Applies the proposed dates, and returns the proposal, or nothing if it has no changes. */
-async function rearrange(league) {
+export async function rearrange(league) {
   const plan = await league.client.call('POST', league.seasonPath('/rearrangement'), { start: `${league.year}-09-01` });
   if (!plan.ok || plan.json.matches.length === 0) return undefined;
   const settled = everyMatch(league).filter(
@@ -57,7 +57,7 @@ async function rearrange(league) {
   return plan.json;
 }
 
-function isAtRec({ now }, key, match) {
+export function isAtRec({ now }, key, match) {
   const homeTeams = now.grounds.find(x => x.ground_id === rec).teams;
   const isAtHome = !match.ground && homeTeams.includes(key.startsWith('vale.') ? match.home : `dale/${match.home}`);
   return match.state !== 'VOID' && (match.ground_id === rec || isAtHome);

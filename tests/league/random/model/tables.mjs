@@ -9,6 +9,11 @@ function outcomeFor(side, other, score) {
   return ['lost', 'drawn', 'won'][Math.sign(score[side] - score[other]) + 1];
 }
 
+const sectionOf = (rules, team) => rules.groups.findIndex(x => x.teams.includes(team));
+
+const isDroppedAtSplit = (rules, match) =>
+  rules.split?.section_results_only && sectionOf(rules, match.home) !== sectionOf(rules, match.away);
+
 /** Each active team's record. */
 export function recordsOf(list) {
   const { win, draw, loss } = list.rules.points ?? { win: 3, draw: 1, loss: 0 };
@@ -22,7 +27,8 @@ export function recordsOf(list) {
     row.goals_for += match.score[side];
     row.goals_against += match.score[other];
   };
-  for (const match of list.fixtures.filter(x => x.score && isLeagueMatch(x) && teamsOf(x).every(y => y in rows))) {
+  const results = list.fixtures.filter(x => x.score && isLeagueMatch(x) && teamsOf(x).every(y => y in rows));
+  for (const match of results.filter(x => !isDroppedAtSplit(list.rules, x))) {
     add(match, 'home', 'away');
     add(match, 'away', 'home');
   }
@@ -37,7 +43,6 @@ function orderFaults(teams, keysOf) {
 }
 
 const meritOf = x => [x.points, x.goals_for - x.goals_against, x.goals_for];
-const sectionOf = (rules, team) => rules.groups.findIndex(x => x.teams.includes(team));
 
 /** Compares the answer of leaguetable.get with the division's own results. */
 export function tableFaults(list, table) {
@@ -59,7 +64,7 @@ export function splitFaults(list) {
   const isHalving = x => x.cause === 'SPLIT_HALVING';
   const regular = list.fixtures.filter(x => !rules.groups.some(group => x.round.startsWith(group.name)));
   const adjustments = rules.adjustments.filter(x => !isHalving(x));
-  const records = recordsOf({ ...list, fixtures: regular, rules: { ...rules, adjustments } });
+  const records = recordsOf({ ...list, fixtures: regular, rules: { ...rules, adjustments, groups: [] } });
   const round = rules.split.rounded_up ? Math.ceil : Math.floor;
   const halved = Object.entries(records)
     .map(([team, { points }]) => ({ team, points: round(points / 2) - points }))

@@ -42,12 +42,14 @@ const otherTexts = words(`
   phone started_ms
   bank_details bank_line date_order due payment_link
   group reverse sort
+  from_time
   carried_from`);
 
 /** A shirt number counts within the team that the request names. */
 const otherNumbers = words(`
   entry id merged seen
-  away form from home minute new_shirt_number position revision shirt_number shootout_away shootout_home to`);
+  away form from home minute new_shirt_number position revision shirt_number shootout_away shootout_home to
+  weekdays`);
 
 /** Fields whose names mislead, as "operation field". Null for one that holds no ID. */
 const renamed = {
