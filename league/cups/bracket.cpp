@@ -169,7 +169,11 @@ private:
     auto slots = arriving_slots(number);
     auto seed = first_seed_in(number);
     for (const auto who : plan.entrants)
-      slots.push_back({.who = who, .is_known = true, .seed = seed++, .candidates = {who}});
+      // A free place, which keeps its round from being drawn.
+      if (who == no_team)
+        slots.push_back({.source = slot_source::undrawn, .from_round = number});
+      else
+        slots.push_back({.who = who, .is_known = true, .seed = seed++, .candidates = {who}});
     for (const auto who : plan.reinstated) {
       // A team cannot return while it is still in the cup.
       const auto other = slot_of_team(slots, who);

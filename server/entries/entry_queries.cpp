@@ -4,6 +4,7 @@
 #include "messages/league/privacy/account_rights.hpp"
 #include "messages/league/privacy/disclosure.hpp"
 #include "server/accounts/account_lookups.hpp"
+#include "server/entries/entered_teams.hpp"
 #include "server/entries/entry_routes.hpp"
 #include "server/entries/erased_applications.hpp"
 #include "server/shared/gateway/league_query.hpp"
@@ -26,6 +27,10 @@ query_result<EntryList> list_applications(const EntryList& asked, const league_q
   EntryOverview reply;
   reply.set_sends_email(query.services.base.config.sends_mail);
   reply.mutable_forms()->Add(forms->begin(), forms->end());
+  const auto teams = read_entered_teams(query, asked.pyramid());
+  if (!teams)
+    return tl::unexpected{teams.error()};
+  reply.mutable_teams()->Add(teams->begin(), teams->end());
   if (entries->empty())
     return reply;
   std::vector<std::string> addresses;

@@ -1,5 +1,6 @@
 #include "server/entries/erased_applications.hpp"
 
+#include "actors/league/entries/entry_approval.hpp"
 #include "actors/league/entries/erased_applicant.hpp"
 #include "messages/runtime/deletion.hpp"
 #include "server/shared/structure/entry_views.hpp"
@@ -54,6 +55,9 @@ void end_erased_applications(entity_client& client, view_reader& views,
   }
   for (const auto& x : read_entry_rows(views, application_view, {pyramid, "erased"})
                          .value_or(std::vector<EntryApplication>{})) {
+    // Its approval can no longer be completed, so it must not prevent the form's removal.
+    if (x.stage() == EntryApplication::UNFINISHED && !send(actors::settlement_of(x)))
+      break;
     EntityDelete deletion;
     deletion.set_kind("entry");
     deletion.set_key(pyramid + '/' + x.application());

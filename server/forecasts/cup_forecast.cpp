@@ -1,6 +1,7 @@
 #include "server/forecasts/cup_forecast.hpp"
 
 #include "actors/league/cups/cup_model.hpp"
+#include "actors/league/cups/cup_places.hpp"
 #include "actors/league/cups/cup_schedule.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/forecast/cup_outlook.hpp"
@@ -77,6 +78,9 @@ CupForecast forecast_stored_cup(const CupForecastGet& asked, const forecast_mate
   out.set_seed(question.seed);
   for (size_t round = 0; round < cups::main_rounds(model.state.format); ++round)
     out.add_rounds(actors::name_of_round(parts, model, round));
+  // The other teams are not known yet.
+  if (actors::free_places_of(list.cup().format()) > 0)
+    return out;
   for (const auto& found : forecast::forecast_cup(question)) {
     auto& team = *out.add_teams();
     team.set_team(list.teams(found.who).team());

@@ -49,7 +49,13 @@ struct demand_reader {
   void add(const TransferIn& x) { out.players = x.from_team().empty() ? 1 : 0; }
   void add(const FixtureListGenerate& x) { add_competition(x); }
   void add(const CupCreate& x) { add_competition(x); }
-  void add(const CupUpdate& x) { add_competition(x); }
+
+  void add(const CupUpdate& x) {
+    add_competition(x);
+    for (const auto& team : x.add_teams())
+      add_team(team);
+  }
+
   void add(const SeasonReopen& x) { add_relegated(x); }
   void add(const DecisionUndo& x) { add_returning(x.team()); }
 

@@ -6,6 +6,7 @@
 #include "messages/league/administration/leagues.hpp"
 #include "messages/league/clubs/clubs.hpp"
 #include "messages/league/clubs/teams.hpp"
+#include "messages/league/competitions/season_presence.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/matches/calendars.hpp"
 #include "messages/league/matches/fixtures.hpp"
@@ -59,7 +60,7 @@ LeagueSeason::Entry read_entry(optional_reads& reads, const Division& division,
   keys.insert(keys.end(), division.former_keys().begin(), division.former_keys().end());
   for (const auto& key : keys) {
     list = reads.of_season<FixtureList, FixtureListGet>(key, season);
-    if (list.teams().empty())
+    if (!holds_season(list))
       continue;
     out.mutable_division()->set_league(key);
     out.mutable_division()->set_cup(list.rules().cup());
@@ -187,7 +188,7 @@ std::vector<LeagueSeason::Entry> read_entries(optional_reads& reads,
   cups.Swap(season.mutable_league()->mutable_cups());
   for (const auto& cup : cups) {
     auto entry = is_wanted(cup) ? read_entry(reads, cup, season.season()) : LeagueSeason::Entry{};
-    if (entry.list().teams().empty())
+    if (!holds_season(entry.list()))
       continue;
     entry.mutable_division()->set_name(entry.list().league_name());
     if (entry.division().cup())

@@ -1,6 +1,7 @@
 #include "server/site/home_reader.hpp"
 
 #include "actors/league/calendar.hpp"
+#include "actors/league/cups/cup_view.hpp"
 #include "actors/league/pyramid/league_description.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/names/team_names.hpp"
@@ -46,7 +47,9 @@ void add_home_matches(const FixtureList& list, const std::string& today, LeagueH
 
 void add_home_teams(const FixtureList& list, HomeCompetition& competition) {
   std::multimap<std::vector<std::string>, const TeamRef*> by_name;
-  for (const auto& team : list.teams())
+  const auto teams
+    = list.rules().cup() ? actors::entered_teams(actors::parts_of_cup(list)) : list.teams();
+  for (const auto& team : teams)
     if (!is_expelled(list.rules(), team.team()))
       by_name.emplace(league::name_words(team.name()), &team);
   for (const auto& [words, team] : by_name) {

@@ -1,5 +1,6 @@
 #include "actors/league/cups/cup_model.hpp"
 
+#include "actors/league/cups/cup_places.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/cups/playing.hpp"
 #include "messages/league/matches/match_rules.hpp"
@@ -72,6 +73,10 @@ cups::cup_format to_cup_format(const CupFormat& format, const cup_model& teams) 
        .entrants = numbers_of_teams(teams, x.entrants()),
        .reinstated = numbers_of_teams(teams, x.reinstated()),
        .order = numbers_of_teams(teams, x.order())});
+  if (!result.rounds.empty()) {
+    auto& first = result.rounds.front().entrants;
+    first.insert(first.end(), std::min(free_places_of(format), cups::max_cup_teams), cups::no_team);
+  }
   for (const auto& x : format.keep_apart())
     result.keep_apart.push_back(numbers_of_teams(teams, x.teams()));
   return result;

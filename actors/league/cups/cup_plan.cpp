@@ -111,6 +111,9 @@ std::optional<phrase> check_tournament(const Tournament& day) {
 std::optional<phrase> check_given_format(const CupFormat& format, const team_refs& teams) {
   if (!DrawMethod_IsValid(format.draw()))
     return "`draw` must be DRAW_EACH_ROUND, DRAWN_BRACKET, SEEDED_BRACKET or RESEEDED.";
+  if (format.places() == 1 || format.places() > cups::max_cup_teams)
+    return phrase("cup.place-count", "A cup needs 2 to {most} places.",
+                  {{"most", cups::max_cup_teams}});
   if (std::cmp_greater(format.keep_apart_size(), cups::max_keep_apart_sets))
     return phrase("cup.too-many-sets", "A draw can keep at most {most} sets of teams apart.",
                   {{"most", cups::max_keep_apart_sets}});

@@ -1,5 +1,6 @@
 #include "actors/league/cups/cup_view.hpp"
 
+#include "actors/league/cups/cup_places.hpp"
 #include "actors/league/match_values.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/cups/places.hpp"
@@ -48,10 +49,12 @@ public:
     out.set_name(name);
     out.set_phrase(name.json());
     out.set_section(cup_.setup.format().rounds(static_cast<int>(number)).section());
+    const auto free_places = number == 0 ? free_places_of(cup_.setup.format()) : 0;
     for (const auto& x : round.slots)
-      *out.add_teams() = side(x);
+      if (free_places == 0 || x.who != cups::no_team)
+        *out.add_teams() = side(x);
     out.set_drawn(round.is_drawn);
-    out.set_ready_to_draw(round.is_ready_to_draw);
+    out.set_ready_to_draw(free_places > 0 ? out.teams_size() >= 2 : round.is_ready_to_draw);
     out.set_complete(round.is_complete);
     if (const auto draw = std::ranges::find(cup_.setup.draws(), number + 1, &RecordedDraw::stage);
         draw != cup_.setup.draws().end() && draw->has_seed())

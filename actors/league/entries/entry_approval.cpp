@@ -44,6 +44,9 @@ entry_step enter_entry_in_cup(workflow<EntryApplication>& w, entry_plan plan, En
   if (created || (approval.same_team() && created.error().code == ALREADY_EXISTS))
     co_return std::nullopt;
   *update->mutable_teams() = cup->teams();
+  // An empty list would keep the present teams.
+  if (cup->teams().empty())
+    update->add_remove_teams(plan.team.team());
   update->set_revision(entered->revision());
   update->set_confirm(true);
   co_await w.call(*update, no_timeout);
@@ -120,7 +123,8 @@ entry_step create_entry_team(workflow<EntryApplication>& w, EntryTerms terms,
   entry.mutable_outcome()->set_league(plan->team.league());
   entry.mutable_outcome()->set_team(plan->team.team());
   entry.mutable_outcome()->set_club(plan->club.club());
-  const auto settlement = settlement_of(entry);
+  auto settlement = settlement_of(entry);
+  settlement.set_unfinished(w.since(5));
   co_await w.call(settlement, no_timeout);
   co_return std::nullopt;
 }
@@ -159,6 +163,7 @@ entry_step finish_entry(workflow<EntryApplication>& w, EntryTerms terms, EntryAp
   if (!club)
     co_return club.error();
   entry.set_club_name(club->name());
+  auto settlement = settlement_of(entry);
   if (!approval.without_fee() && terms.fee().minor_units() > 0) {
     auto charge = about_entry_league<ChargeCreate>(entry);
     charge.add_teams(outcome.team());
@@ -168,7 +173,12 @@ entry_step finish_entry(workflow<EntryApplication>& w, EntryTerms terms, EntryAp
     if (!charged)
       co_return charged.error();
     *outcome.mutable_fee() = terms.fee();
+    for (const auto& x : charged->entries())
+      if (x.kind() == MoneyEntry::FEE)
+        settlement.set_fee_entry(x.entry());
   }
+  if (w.since(5))
+    co_await w.call(settlement, no_timeout);
   entry.set_stage(EntryApplication::APPROVED);
   co_return std::nullopt;
 }

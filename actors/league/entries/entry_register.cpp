@@ -1,5 +1,6 @@
 #include "actors/league/entries/entry_register.hpp"
 
+#include "actors/league/entries/entry_places.hpp"
 #include "actors/league/entries/entry_rules.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/runtime/text.hpp"
@@ -10,35 +11,6 @@
 namespace touchline::actors {
 
 namespace {
-
-tl::expected<EntryForm, refusal> find_entry_form(const EntryRegisterState& all, uint32_t number,
-                                                 const header& head) {
-  const auto at = std::ranges::find(all.forms(), number, &EntryForm::form);
-  if (at == all.forms().end())
-    return tl::unexpected{no_such_entry_form()};
-  auto form = counted_form(all, *at);
-  form.set_open(is_form_open(form, head.time_ms));
-  return form;
-}
-
-/// Gives the places that a decision frees to the applications that have waited longest.
-void fill_free_places(EntryRegisterState all, uint32_t number, const header& head,
-                      decision<EntryRegisterEvent>& result) {
-  for (const auto& change : result.events)
-    entry_register::apply(all, change);
-  const auto form = find_entry_form(all, number, head).value_or(EntryForm{});
-  auto taken = form.taken();
-  for (const auto& place : all.places()) {
-    if (place.form() != number || !place.waiting() || taken >= form.terms().capacity())
-      continue;
-    ++taken;
-    (*result.events.emplace_back().mutable_placed() = place).clear_waiting();
-    EntryPromote promotion;
-    promotion.set_pyramid(head.key());
-    promotion.set_application(place.application());
-    result.send(std::move(promotion));
-  }
-}
 
 std::optional<refusal> check_new_entry_form(const EntryRegisterState& all,
                                             const EntryTerms& terms) {
@@ -65,7 +37,7 @@ std::optional<refusal> check_changed_entry_form(const tl::expected<EntryForm, re
       || (terms.kind() == EntryTerms::CUP && before.league() != terms.league()))
     return refusal{INVALID_ARGUMENT,
                    "A form's kind, season and cup cannot be changed. Open another form."};
-  if (terms.capacity() < form->taken())
+  if (terms.capacity() < form->taken() && terms.capacity() < before.capacity())
     return refusal{CONFLICT, phrase("entries.capacity-too-low",
                                     "{taken} places are already taken. Reject applications before "
                                     "you reduce the number of places.",
@@ -95,7 +67,7 @@ void drop_register_items(List& list, Test is_gone) {
 EntryForm counted_form(const EntryRegisterState& all, EntryForm form) {
   form.set_time_zone(all.time_zone());
   for (const auto& place : all.places()) {
-    if (place.form() != form.form())
+    if (place.form() != form.form() || place.cancelled())
       continue;
     if (place.waiting())
       form.set_waiting(form.waiting() + 1);
@@ -146,11 +118,18 @@ decided<EntryRegisterEvent> entry_register::decide(const state& all, const Entry
                                                    const header& head) {
   if (const auto form = find_entry_form(all, removal.form(), head); !form)
     return tl::unexpected{form.error()};
-  for (const auto& place : all.places())
-    if (place.form() == removal.form() && place.team().empty())
+  for (const auto& place : all.places()) {
+    if (place.form() != removal.form() || place.cancelled())
+      continue;
+    if (place.team().empty())
       return refuse(CONFLICT,
                     phrase("entries.form-in-use",
                            "Approve or reject this form's applications before you remove it."));
+    if (place.unfinished())
+      return refuse(CONFLICT, phrase("entries.form-unfinished",
+                                     "An approval on this form is incomplete. Approve it again, or "
+                                     "cancel the entry, before you remove the form."));
+  }
   decision<event> result;
   result.events.emplace_back().set_removed(removal.form());
   return result;
@@ -161,9 +140,16 @@ decided<EntryRegisterEvent> entry_register::decide(const state& all, const Entry
   const auto form = find_entry_form(all, get.form(), head);
   if (!form)
     return tl::unexpected{form.error()};
-  if (!get.application().empty()
-      && std::ranges::count(all.places(), get.application(), &EntryPlace::application) == 0)
+  if (get.application().empty())
+    return decision<event>{}.answer_with(*form);
+  const auto place = std::ranges::find(all.places(), get.application(), &EntryPlace::application);
+  if (place == all.places().end())
     return tl::unexpected{applicant_erased()};
+  // The application may not have heard yet that it has lost its place.
+  if (place->waiting())
+    return tl::unexpected{entry_still_waiting()};
+  if (place->cancelled())
+    return tl::unexpected{entry_already_decided()};
   return decision<event>{}.answer_with(*form);
 }
 
@@ -179,6 +165,7 @@ decided<EntryRegisterEvent> entry_register::decide(const state& all, const Entry
   place.set_form(claim.form());
   place.set_application(claim.application());
   place.set_waiting(form->taken() >= form->terms().capacity());
+  place.set_replacement(!place.waiting() && has_cancelled_entry(all, claim.form()));
   result.answer_with(place);
   return result;
 }
@@ -192,10 +179,17 @@ decided<EntryRegisterEvent> entry_register::decide(const state& all, const Entry
   if (place == all.places().end() || (settle.team().empty() && !place->team().empty()))
     return result;
   auto& change = result.events.emplace_back();
-  if (settle.team().empty())
+  if (settle.team().empty()) {
     *change.mutable_released() = *place;
-  else
-    (*change.mutable_placed() = *place).set_team(settle.team());
+  } else {
+    auto& settled = *change.mutable_placed() = *place;
+    settled.set_team(settle.team());
+    // A reinstatement can cross an approval too. The form then has one team too many.
+    settled.clear_waiting();
+    settled.set_unfinished(settle.unfinished());
+    if (settle.fee_entry() > 0)
+      settled.set_fee_entry(settle.fee_entry());
+  }
   fill_free_places(all, place->form(), head, result);
   return result;
 }

@@ -3,14 +3,21 @@
 #pragma once
 
 #include "actors/league/entries/entry_register.pb.h"
+#include "messages/league/entries/entry_applications.hpp"
+#include "messages/league/entries/entry_cancellations.hpp"
 #include "messages/league/entries/entry_forms.hpp"
 #include "messages/league/money/ledger_links.hpp"
 #include "touchline/entity.hpp"
+
+#include <optional>
 
 namespace touchline::actors {
 
 /// A stored form with its time zone and its numbers of applications.
 EntryForm counted_form(const EntryRegisterState& all, EntryForm form);
+
+/// Refuses if a form has no place that a cancelled entry could take back.
+std::optional<refusal> check_reinstatement(const EntryRegisterState& all, uint32_t number);
 
 /// The context "entries".
 struct entry_register {
@@ -18,8 +25,8 @@ struct entry_register {
   using state = EntryRegisterState;
   using event = EntryRegisterEvent;
   using messages = message_list<EntryFormSave, EntryFormRemove, EntryFormGet, EntryClaim,
-                                EntrySettle, RenewalAnswer>;
-  using calls = message_list<TeamDirectoryGet>;
+                                EntrySettle, EntryCancel, EntryReinstate, RenewalAnswer>;
+  using calls = message_list<TeamDirectoryGet, EntryPromote, EntryMail>;
 
   /// Answers once it has read the league's time zone. New places go to the waiting list.
   static decided<event> decide(const state&, const EntryFormSave&, const header&);
@@ -31,6 +38,12 @@ struct entry_register {
   /// Ignores the closing date, because the application was sent before it.
   static decided<event> decide(const state&, const EntryClaim&, const header&);
   static decided<event> decide(const state&, const EntrySettle&, const header&);
+
+  /// Both do nothing if the entry is already as they would leave it.
+  static decided<event> decide(const state&, const EntryCancel&, const header&);
+  static decided<event> decide(const state&, const EntryReinstate&, const header&);
+  static decided<event> decide(const state&, const replied<EntryPromote>&, const header&);
+  static decided<event> decide(const state&, const replied<EntryMail>&, const header&);
 
   /// After the closing date, only administrators can answer.
   static decided<event> decide(const state&, const RenewalAnswer&, const header&);

@@ -78,6 +78,19 @@ refusal applicant_erased() {
                            "Ask the team to apply again.")};
 }
 
+refusal entry_still_waiting() {
+  return {CONFLICT,
+          phrase("entries.still-waiting", "This team is on the waiting list. Add places to the "
+                                          "form, or reject another application first.")};
+}
+
+refusal entry_already_decided() {
+  return {
+    CONFLICT,
+    phrase("entries.already-decided",
+           "This application has already been approved, rejected or withdrawn. Reload the page.")};
+}
+
 refusal entry_form_closed(const EntryForm& form) {
   return {CONFLICT,
           phrase("entries.closed",

@@ -13,6 +13,10 @@ namespace touchline::actors {
 inline constexpr int max_entry_forms = 32;
 /// The largest capacity of a form, and its longest waiting list.
 inline constexpr uint32_t max_entry_places = 256;
+/// Cancelled entries that a form remembers. The one that was confirmed first is forgotten first.
+inline constexpr int max_cancelled_entries = 256;
+/// The days for which an email about an entry is retried.
+inline constexpr int entry_email_retry_days = 7;
 /// Answers in all of a league's renewal forms.
 inline constexpr int max_renewal_answers = 5'000;
 /// Characters in a form's information, a message or a reason.
@@ -39,5 +43,9 @@ refusal entry_form_closed(const EntryForm& form);
 
 /// The refusal to approve an application that an erasure has ended.
 refusal applicant_erased();
+
+/// The refusals to decide an application that has no place yet, and one that has been decided.
+refusal entry_still_waiting();
+refusal entry_already_decided();
 
 } // namespace touchline::actors

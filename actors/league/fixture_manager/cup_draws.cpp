@@ -1,4 +1,5 @@
 // Drawing a round of a cup, and cancelling a draw.
+#include "actors/league/cups/cup_places.hpp"
 #include "actors/league/cups/cup_schedule.hpp"
 #include "actors/league/cups/cup_view.hpp"
 #include "actors/league/fixture_manager/cup_commands.hpp"
@@ -251,6 +252,23 @@ phrase with_early_meetings(const phrase& text, const cup_model& before, const st
                             "Not all teams could be kept apart. {meetings}", {meetings}));
 }
 
+/// Adds to `result` the event that gives up a cup's free places, if it has any.
+std::optional<refusal> give_up_free_places(const state& now, decision<event>& result) {
+  if (free_places_of(now.cup().format()) == 0)
+    return std::nullopt;
+  if (now.cup().format().rounds(0).entrants_size() < 2)
+    return refusal{CONFLICT, phrase("cup.too-few-entrants",
+                                    "{cup} cannot be drawn until two teams have entered. Approve "
+                                    "applications, or add teams.",
+                                    {{"cup", now.league_name()}})};
+  const auto seeded = teams_after_update(now.cup().format(), now.teams(), {});
+  auto plan = plan_without_free_places(now.cup().format(), seeded);
+  if (!plan)
+    return refusal{CONFLICT, plan.error()};
+  *result.events.emplace_back().mutable_cup_formatted() = std::move(plan->format);
+  return std::nullopt;
+}
+
 } // namespace
 
 decided<event> fixture_manager::decide(const state& now, const CupDraw& message,
@@ -260,22 +278,31 @@ decided<event> fixture_manager::decide(const state& now, const CupDraw& message,
   const auto is_typed = !message.ties().empty() || !message.groups().empty();
   if (auto wrong = check_draw_message(now, message, is_typed))
     return refuse(INVALID_ARGUMENT, *wrong);
-  const auto model = model_of_cup(parts_of_cup(now));
-  const auto round = round_to_draw(now, model, message.stage());
+  decision<event> result;
+  if (auto wrong = give_up_free_places(now, result))
+    return tl::unexpected{*wrong};
+  const auto sized = state_after(now, result);
+  const auto model = model_of_cup(parts_of_cup(sized));
+  const auto& format = model.state.format;
+  // The seeding pairs the teams as soon as there are no free places.
+  if (!result.events.empty() && !cups::needs_draw(format, 0) && !is_typed && message.stage() <= 1)
+    return answer_with_cup(
+      now, follow_bracket(now, sized, std::move(result), cup_consent::none),
+      describe_draw(name_of_round(parts_of_cup(sized), model, 0), format.rounds[0]),
+      message.preview());
+  const auto round = round_to_draw(sized, model, message.stage());
   if (!round)
     return tl::unexpected{round.error()};
-  const auto& format = model.state.format;
   const auto& slots = model.bracket.rounds[*round].slots;
   const uint64_t seed
     = message.has_seed()
         ? message.seed()
         : league::counter_draw{static_cast<uint64_t>(head.time_ms)}.stream(head.id).below(
           chosen_seed_bound, 0);
-  const auto draw = is_typed ? typed_draw_reader{now, model, *round}.read(message)
+  const auto draw = is_typed ? typed_draw_reader{sized, model, *round}.read(message)
                              : cups::random_draw(format, *round, slots, seed);
   if (!draw)
     return refuse(INVALID_ARGUMENT, draw.error());
-  decision<event> result;
   auto& recorded = *result.events.emplace_back().mutable_cup_drawn() = as_recorded(*draw, *round);
   if (!is_typed)
     recorded.set_seed(seed);
@@ -283,7 +310,7 @@ decided<event> fixture_manager::decide(const state& now, const CupDraw& message,
     recorded.add_names(group.name());
   const auto next = state_after(now, result);
   const auto text = with_early_meetings(
-    describe_draw(name_of_round(parts_of_cup(now), model, *round), format.rounds[*round]), model,
+    describe_draw(name_of_round(parts_of_cup(sized), model, *round), format.rounds[*round]), model,
     next, is_typed);
   return answer_with_cup(
     now, follow_bracket(now, next, std::move(result), cup_consent::none, message.matches()), text,

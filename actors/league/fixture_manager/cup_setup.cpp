@@ -1,4 +1,5 @@
 // Creating a cup, reading it, and changing its teams and format.
+#include "actors/league/cups/cup_places.hpp"
 #include "actors/league/cups/cup_plan.hpp"
 #include "actors/league/cups/cup_view.hpp"
 #include "actors/league/fixture_manager/cup_commands.hpp"
@@ -21,8 +22,8 @@ namespace {
 using event = FixtureManagerEvent;
 using state = FixtureManagerState;
 
-std::optional<phrase> check_cup_size(int teams) {
-  if (teams >= 2 && std::cmp_less_equal(teams, cups::max_cup_teams))
+std::optional<phrase> check_cup_size(int teams, const CupFormat& format) {
+  if ((teams >= 2 || format.places() > 0) && std::cmp_less_equal(teams, cups::max_cup_teams))
     return std::nullopt;
   return phrase("cup.team-count", "A cup needs 2 to {most} teams, but this one has {count}.",
                 {{"most", cups::max_cup_teams}, {"count", teams}});
@@ -33,7 +34,8 @@ std::optional<phrase> check_new_cup(const CupCreate& message, const SeasonRules&
   static constexpr field_name cup_name{"cup.name", "The cup's name"};
   for (const auto& wrong :
        {check_key(cup_key, message.league()), check_key(field_names::season_key, message.season()),
-        check_name(cup_name, message.league_name()), check_cup_size(message.teams_size())})
+        check_name(cup_name, message.league_name()),
+        check_cup_size(message.teams_size(), message.format())})
     if (wrong)
       return wrong;
   for (const auto& wrong : {check_team_list(message.teams()), check_cup_rules(rules),
@@ -129,7 +131,7 @@ decided<event> change_format(const state& now, const team_refs& teams, const Cup
       joined.set_team(x.team());
       joined.set_name(x.name());
     }
-  if (auto wrong = check_cup_size(now.teams_size() + joining.joined_size()))
+  if (auto wrong = check_cup_size(now.teams_size() + joining.joined_size(), format))
     return refuse(INVALID_ARGUMENT, *wrong);
   change_fixtures(now, std::move(joining), result);
   *result.events.emplace_back().mutable_cup_formatted() = format;
@@ -158,6 +160,28 @@ decided<event> change_format(const state& now, const team_refs& teams, const Cup
 
 CupFormat given_format(const state& now, const CupFormat& format, const header& head) {
   return head.allows(4) ? with_usual_separation(format, now.cup().format()) : format;
+}
+
+/// The number of the last round that has been drawn or has results, or 0.
+uint32_t last_fixed_round(const state& now) {
+  uint32_t fixed = 0;
+  for (uint32_t stage = 1; std::cmp_less_equal(stage, now.cup().format().rounds_size()); ++stage)
+    if (has_results_in(now, stage)
+        || std::ranges::count(now.cup().draws(), stage, &RecordedDraw::stage) > 0)
+      fixed = stage;
+  return fixed;
+}
+
+phrase describe_new_cup(const CupCreate& message, const cup_plan& plan) {
+  const phrase_parameter cup{"cup", message.league_name()};
+  const phrase_parameter rounds{"rounds", cups::main_rounds(plan.rounds)};
+  if (free_places_of(plan.format) > 0)
+    return phrase("cup.created-with-places",
+                  "{cup} has {places} places and {rounds, plural, one {# round} other {# rounds}}.",
+                  {cup, {"places", plan.format.places()}, rounds});
+  return phrase("cup.created",
+                "{cup} has {teams} teams and {rounds, plural, one {# round} other {# rounds}}.",
+                {cup, {"teams", message.teams_size()}, rounds});
 }
 
 phrase format_saved(const decided<event>& made) {
@@ -232,6 +256,7 @@ decided<event> fixture_manager::decide(const state& now, const CupCreate& messag
   if (!plan->format.has_tournament())
     if (auto wrong = spread_dates(plan->rounds, message.start(), message.end(), plan->format))
       return refuse(INVALID_ARGUMENT, *wrong);
+  const auto text = describe_new_cup(message, *plan);
   decision<event> result;
   auto& generated = *result.events.emplace_back().mutable_generated();
   generated.set_league(message.league());
@@ -245,11 +270,6 @@ decided<event> fixture_manager::decide(const state& now, const CupCreate& messag
   const auto next = state_after(now, result);
   for (int i = 0; i < next.teams_size(); ++i)
     result.send(list_of_team(next, i));
-  const auto text = phrase(
-    "cup.created", "{cup} has {teams} teams and {rounds, plural, one {# round} other {# rounds}}.",
-    {{"cup", message.league_name()},
-     {"teams", message.teams_size()},
-     {"rounds", cups::main_rounds(plan->rounds)}});
   return answer_with_cup(now, follow_bracket(now, next, std::move(result), cup_consent::none), text,
                          message.preview());
 }
@@ -264,20 +284,30 @@ decided<event> fixture_manager::decide(const state& now, const CupUpdate& messag
                                        const header& head) {
   if (auto wrong = check_cup_as_seen(now, message))
     return tl::unexpected{*wrong};
-  const auto teams = message.teams().empty() ? entered_teams(parts_of_cup(now)) : message.teams();
-  if (auto wrong = check_cup_size(teams.size()))
+  const auto is_relative = !message.remove_teams().empty() || !message.add_teams().empty();
+  if (is_relative && !message.teams().empty())
+    return refuse(INVALID_ARGUMENT, "Give either `teams`, or `remove_teams` and `add_teams`.");
+  if (auto wrong
+      = check_cup_size(std::max({message.remove_teams_size(), message.add_teams_size(), 2}), {}))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  const auto& stored = now.cup().format();
+  auto teams = message.teams().empty() ? entered_teams(parts_of_cup(now)) : message.teams();
+  if (is_relative)
+    teams = teams_after_update(stored, teams, message);
+  auto format = message.has_format() ? given_format(now, message.format(), head) : stored;
+  if (is_relative && !message.has_format())
+    format.set_places(places_after_update(stored, message));
+  const auto fixed = last_fixed_round(now);
+  // After the first draw, a team that leaves cannot leave a free place.
+  if (fixed > 0 && std::cmp_greater(format.places(), teams.size()))
+    format.clear_places();
+  if (auto wrong = check_cup_size(teams.size(), format))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (auto wrong = check_team_list(teams))
     return refuse(INVALID_ARGUMENT, *wrong);
-  uint32_t fixed = 0;
-  for (uint32_t stage = 1; std::cmp_less_equal(stage, now.cup().format().rounds_size()); ++stage)
-    if (has_results_in(now, stage)
-        || std::ranges::count(now.cup().draws(), stage, &RecordedDraw::stage) > 0)
-      fixed = stage;
-  const auto plan = message.has_format()
-                      ? plan_cup(given_format(now, message.format(), head), teams)
-                    : message.teams().empty() ? plan_cup(now.cup().format(), teams)
-                                              : replan_cup(now.cup().format(), fixed, teams);
+  const auto plan = !message.has_format() && (is_relative || !message.teams().empty())
+                      ? replan_cup(format, fixed, teams)
+                      : plan_cup(format, teams);
   if (!plan)
     return refuse(INVALID_ARGUMENT, plan.error());
   auto made = change_format(now, teams, plan->format,

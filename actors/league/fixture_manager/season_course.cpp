@@ -12,6 +12,7 @@
 #include "actors/league/match_copies.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/season_rules.hpp"
+#include "messages/league/competitions/season_presence.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -73,7 +74,7 @@ state state_after(state now, const decision<event>& made) {
 }
 
 bool season_exists(const state& now) {
-  return !now.teams().empty();
+  return holds_season(now);
 }
 
 std::optional<refusal> check_is_division(const state& now) {

@@ -142,6 +142,7 @@ phrase label_of_field(const std::string& name) {
     {"neutral", phrase("history.label-neutral", "Neutral ground")},
     {"third_place", phrase("history.label-third-place", "Third-place match")},
     {"plate", phrase("history.label-plate", "Plate")},
+    {"places", phrase("history.label-cup-places", "Places")},
     {"every_place", phrase("history.label-every-place", "Matches for every place")},
     {"keep_apart_until",
      phrase("history.label-keep-apart-until", "Teams left when a club's teams may meet")},

@@ -2,6 +2,7 @@
 
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
 #include "actors/runtime/partitions/storage_refusal.hpp"
+#include "messages/league/competitions/season_presence.hpp"
 #include "messages/runtime/record.pb.h"
 #include "storage/store.hpp"
 #include "touchline/entity_access.hpp"
@@ -27,7 +28,7 @@ tl::expected<bool, refusal> has_season(stored_entities from, const std::string& 
   for (auto position = *last; position > 0; --position) {
     if (*last - position >= max_silent_records) {
       const auto state = from.state<actors::FixtureManagerState>(address);
-      return !state || !state->teams().empty();
+      return !state || holds_season(*state);
     }
     auto bytes = from.store().read_record(address, position);
     if (!bytes)

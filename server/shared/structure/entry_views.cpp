@@ -19,7 +19,15 @@ rows<EntryForm> entry_form_rows(const std::string&, const actors::EntryRegisterS
 rows<EntryPlace> entered_team_rows(const std::string&, const actors::EntryRegisterState& state) {
   rows<EntryPlace> out;
   for (const auto& x : state.places())
-    if (!x.team().empty())
+    if (!x.team().empty() && !x.cancelled())
+      out.push_back({{x.form(), x.team()}, x});
+  return out;
+}
+
+rows<EntryPlace> cancelled_entry_rows(const std::string&, const actors::EntryRegisterState& state) {
+  rows<EntryPlace> out;
+  for (const auto& x : state.places())
+    if (x.cancelled())
       out.push_back({{x.form(), x.team()}, x});
   return out;
 }
@@ -57,6 +65,7 @@ rows<EntryApplication> application_rows(const std::string&, const EntryApplicati
 void add_entry_views(application& app) {
   app.view(entry_form_view, "entries", entry_form_rows);
   app.view(entered_team_view, "entries", entered_team_rows);
+  app.view(cancelled_entry_view, "entries", cancelled_entry_rows);
   app.view(held_place_view, "entries", held_place_rows);
   app.view(renewal_view, "entries", renewal_rows);
   app.view(application_view, "entry", application_rows);

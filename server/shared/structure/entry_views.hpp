@@ -15,6 +15,8 @@ namespace touchline::server {
 inline constexpr view<EntryForm> entry_form_view{"entry-forms", league_group};
 /// The places of approved teams, by form.
 inline constexpr view<EntryPlace> entered_team_view{"entered-teams", league_group};
+/// Cancelled entries, by form.
+inline constexpr view<EntryPlace> cancelled_entry_view{"cancelled-entries", league_group};
 /// The places of undecided applications, by form.
 inline constexpr view<EntryPlace> held_place_view{"held-places", league_group};
 /// By form.

@@ -6,6 +6,7 @@
 #include "actors/league/team_manager/team_manager.pb.h"
 #include "league/names/team_names.hpp"
 #include "messages/league/administration/hosting.hpp"
+#include "messages/league/competitions/season_presence.hpp"
 #include "messages/league/pyramid.hpp"
 
 namespace touchline::server {
@@ -75,7 +76,7 @@ rows<LeagueRow> league_club_rows(const std::string&, const actors::ClubManagerSt
 
 rows<LeagueRow> league_season_rows(const std::string&, const actors::FixtureManagerState& state) {
   rows<LeagueRow> out;
-  if (state.teams().empty())
+  if (!holds_season(state))
     return out;
   auto& row = *add_league_row(out, {"structure", "season", state.league(), state.season()})
                  .mutable_season();
