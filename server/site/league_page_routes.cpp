@@ -14,6 +14,7 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <map>
 
 namespace touchline::server {
 
@@ -56,6 +57,43 @@ front::http_response page_without_content(league_services& services, const front
   return front::page_response(*front::find_page_file("/"), x.request);
 }
 
+/// The parts of a translation that a table or a league's home page needs, as a `meta` element.
+pages::html first_view_texts(const std::string& tag, std::string_view public_texts) {
+  const auto all = nlohmann::json::parse(public_texts, nullptr, false);
+  auto wanted = nlohmann::json::object();
+  for (const auto* part : {"@and", "public/common", "public/first_view", "public/home"})
+    if (all.contains(part))
+      wanted[part] = all[part];
+  return pages::void_element("meta",
+                             {{"name", "texts"}, {"lang", tag}, {"content", wanted.dump()}});
+}
+
+/// The embedded page with each translation's first texts, by the language's tag.
+std::map<std::string, std::string> translated_shells() {
+  constexpr std::string_view name = "public.json";
+  std::map<std::string, std::string> out;
+  for (const auto& file : front::page_files()) {
+    if (!file.path.starts_with("/page/texts/") || !file.path.ends_with(name))
+      continue;
+    const std::string folder{file.path.substr(0, file.path.size() - name.size())};
+    const auto* phrases = front::find_page_file(folder + "server.json");
+    std::string shell{front::find_page_file("/")->bytes};
+    const auto end_of_head = shell.find("</head>");
+    if (phrases == nullptr || end_of_head == std::string::npos)
+      continue;
+    const auto tag = nlohmann::json::parse(phrases->bytes).value("@language", "");
+    out[tag] = shell.insert(end_of_head, first_view_texts(tag, file.bytes).markup());
+  }
+  return out;
+}
+
+std::string_view shell_in(const pages::language& words) {
+  static const auto translated = translated_shells();
+  const auto found = translated.find(words.tag);
+  return found == translated.end() ? front::find_page_file("/")->bytes
+                                   : std::string_view{found->second};
+}
+
 front::http_response write_page(league_services& services, front::exchange& x) {
   constexpr unsigned not_found = 404;
   pages::page_query query;
@@ -75,8 +113,7 @@ front::http_response write_page(league_services& services, front::exchange& x) {
   if (!page->is_found)
     x.request.headers.erase("if-none-match");
   auto out = front::page_response(
-    pages::document_of(front::find_page_file("/")->bytes, *page, words, front::origin_of(x)),
-    x.request);
+    pages::document_of(shell_in(words), *page, words, front::origin_of(x)), x.request);
   out.set("Vary", "Accept-Encoding, Accept-Language");
   if (!page->is_found)
     out.status = not_found;

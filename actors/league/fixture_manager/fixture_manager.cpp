@@ -11,6 +11,7 @@
 #include "actors/league/season_rules.hpp"
 #include "league/rules/fixture_list.hpp"
 #include "messages/league/field_names.hpp"
+#include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/league/values.hpp"
 #include "messages/runtime/catalogue.hpp"
@@ -20,6 +21,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <tuple>
 #include <vector>
 
 namespace touchline::actors {
@@ -255,6 +257,30 @@ Message move_of(const SponsorDistribute& end, const std::string& team) {
   return result;
 }
 
+/// Keeps the deciders, and `count` each of the latest results and the earliest scheduled matches.
+void keep_nearest_matches(fixtures& all, uint32_t count) {
+  const auto kick_off = [](const Fixture* x) {
+    return std::tuple{x->date().empty(), x->date(), x->time(), x->number()};
+  };
+  std::vector<const Fixture*> by_date;
+  for (const auto& x : all)
+    by_date.push_back(&x);
+  std::ranges::sort(by_date, {}, kick_off);
+  std::set<uint32_t> kept;
+  const auto keep = [&kept, count](const auto& matches, bool (*is_wanted)(const Fixture&)) {
+    const auto most = kept.size() + count;
+    for (const auto* x : matches)
+      if (kept.size() < most && is_wanted(*x))
+        kept.insert(x->number());
+  };
+  keep(by_date, is_scheduled);
+  std::ranges::reverse(by_date);
+  keep(by_date, is_played);
+  const auto is_left_out
+    = [&kept](const Fixture& x) { return !x.decider() && !kept.contains(x.number()); };
+  all.erase(std::remove_if(all.begin(), all.end(), is_left_out), all.end());
+}
+
 } // namespace
 
 std::optional<phrase> check_team_list(const team_refs& teams) {
@@ -404,6 +430,8 @@ decided<event> fixture_manager::decide(const state& now, const FixtureListGet& m
       if (is_struck(now.rules(), x) && !x.has_score())
         told.set_state(VOID);
     }
+  if (message.nearest() > 0)
+    keep_nearest_matches(*reply.mutable_fixtures(), message.nearest());
   *reply.mutable_rules() = now.rules();
   reply.mutable_rules()->set_time_zone(std::string{season_time_zone(now)});
   *reply.mutable_requests() = now.requests();

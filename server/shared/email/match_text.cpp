@@ -140,6 +140,8 @@ phrase final_score_text(const Score& score) {
   if (score.extra_time())
     goals = phrase("email.extra-time", "{goals} after extra time", {{"goals", goals}});
   const phrase_parameter is_home{"home", score.award() == TO_HOME};
+  if (score.award() == TO_NOBODY && score.home() + score.away() == 0)
+    return phrase("email.both-lose-without-goals", "a defeat for both teams");
   if (score.award() == TO_NOBODY)
     return phrase("email.both-lose", "{goals} (a defeat for both teams)", {{"goals", goals}});
   if (score.award() != BY_GOALS && score.home() + score.away() == 0)

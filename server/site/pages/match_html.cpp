@@ -39,6 +39,12 @@ html goals_html(const Score& score, const language& words) {
   return out;
 }
 
+/// The match's note says the same in words.
+phrase walkover_mark(const Score& score) {
+  return phrase("page.walkover-mark", "{award, select, TO_HOME {H/W} TO_AWAY {A/W} other {L/L}}",
+                {{"award", Award_Name(score.award())}});
+}
+
 html match_item(const shown_match& match, const language& words, bool has_date) {
   const auto& x = match.fixture;
   const auto side = [](std::string_view classes, const std::string& name) {
@@ -46,8 +52,9 @@ html match_item(const shown_match& match, const language& words, bool has_date) 
   };
   const auto kick_off
     = is_scheduled(x) && !x.time().empty() ? x.time() : words.text_of(phrase("page.versus", "v"));
+  const auto mark = x.has_score() ? words.text_of(walkover_mark(x.score())) : kick_off;
   const auto middle
-    = shows_goals(x) ? goals_html(x.score(), words) : classed("span", "kick-off", {kick_off});
+    = shows_goals(x) ? goals_html(x.score(), words) : classed("span", "kick-off", {mark});
   const auto note
     = dotted({words.text_of(match.outcome), has_date && !x.date().empty() ? date_of(x, words) : "",
               match.context, match.venue});
