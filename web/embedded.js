@@ -10,8 +10,8 @@ import { roundOfMatch } from './shared/cup_words.js';
 import { hidesResults, isCup, leagueEntry, readCup, readLeague } from './shared/league_data.js';
 import { leagueTable } from './tables/league_table.js';
 import { wear } from './shared/look.js';
-import { byDay, matchLine } from './shared/match_list.js';
-import { isPlayed, isScheduled } from './shared/match_rules.js';
+import { byDay, isUpcoming, matchLine } from './shared/match_list.js';
+import { isPlayed } from './shared/match_rules.js';
 import { empty, instead } from './components/pieces.js';
 import { leaguePath, toLeague } from './shared/route.js';
 import './shared/phrase_rules.js';
@@ -38,7 +38,7 @@ function Matches({ where, cup }) {
   const team = query.get('team');
   const names = new Map(source.data.teams.map(x => [x.team, x.name]));
   const own = source.data.fixtures.filter(x => !team || x.home === team || x.away === team).sort(byDay);
-  const coming = own.filter(isScheduled).slice(0, listed);
+  const coming = own.filter(isUpcoming).slice(0, listed);
   const played = own.filter(isPlayed).slice(-listed).reverse();
   if (!coming.length && !played.length)
     return empty(texts.fixtures.none, cup ? texts.cup.noMatchesHelp : texts.fixtures.noneHelp);

@@ -4,6 +4,7 @@ import { read } from '../components/data.js';
 import { texts } from '../components/language.js';
 import { loadStyle } from '../components/load_style.js';
 import { empty, heading } from '../components/pieces.js';
+import { lacksSeason } from '../shared/division_heading.js';
 import { adminPart, later, loadingPage } from '../shared/lazy.js';
 import { hidesResults, isCup, leagueEntry } from '../shared/league_data.js';
 import { go, leaguePath, replace, to, toLeague } from '../shared/route.js';
@@ -66,6 +67,7 @@ export const officialsPages = ['club', 'referee', 'statement', 'do'];
 
 const CupPage = later(() => import('../cups/pages.js').then(x => x.CupPage));
 const AccountPage = later(() => import('../accounts/account_page.js').then(x => x.AccountPage));
+const NoSeasonPage = later(() => import('./no_season_page.js').then(x => x.NoSeasonPage));
 const AdminPage = adminPart('AdminPage');
 
 /**
@@ -91,6 +93,7 @@ function competitionPage(where) {
     queueMicrotask(() => replace(toLeague(where, 'fixtures')));
     return undefined;
   }
+  if (lacksSeason(where) && isCup(where) === false) return NoSeasonPage;
   const own = Object.hasOwn(competitionPages, where.page) ? competitionPages[where.page] : null;
   if (sharedPages.includes(where.page)) return own;
   const cup = isCup(where);

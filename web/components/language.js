@@ -15,6 +15,8 @@ let translation = {};
 const updates = [];
 /** @type {Promise<void> | undefined} */
 let signedInParts;
+/** @type {Promise<void> | undefined} Undefined while only the first view's parts are there. */
+let publicParts;
 
 /** A tag, such as "de". */
 export let language = 'en';
@@ -107,6 +109,7 @@ async function use(tag) {
   const parts = await download(languageFile('public', tag)).catch(() => null);
   if (!parts) return;
   language = document.documentElement.lang = tag;
+  publicParts = Promise.resolve();
   setTranslation(parts);
 }
 
@@ -116,7 +119,27 @@ async function use(tag) {
  */
 export function offerLanguages(translations) {
   Object.assign(all, translations);
-  return use(wanted());
+  const tag = wanted();
+  // The server writes the first view's parts into its page, which saves a request and the other parts.
+  const written = document.querySelector(`meta[name="texts"][lang="${tag}"]`)?.getAttribute('content');
+  if (!written) return use(tag);
+  language = tag;
+  setTranslation(JSON.parse(written));
+  return Promise.resolve();
+}
+
+/** Loads the texts of the public pages beyond the first view. Wait for it before drawing those. */
+export function loadPublicParts() {
+  const tag = language;
+  return (publicParts ??= download(languageFile('public')).then(
+    parts => {
+      if (tag === language) setTranslation({ ...translation, ...parts });
+    },
+    error => {
+      if (tag === language) publicParts = undefined;
+      throw error;
+    }
+  ));
 }
 
 /** Loads the signed-in pages' texts. Wait for it before importing those pages. */

@@ -1,8 +1,8 @@
 // One tie of a bracket: its teams and goals, its dates, and how it was decided.
 import { a, classes, div, p, span, unseen } from '../components/elements.js';
 import { texts } from '../components/language.js';
-import { crest } from '../shared/league_pieces.js';
-import { hasShootout, isByGoals } from '../shared/match_rules.js';
+import { crest, walkoverMark } from '../shared/league_pieces.js';
+import { hasShootout, isWalkover } from '../shared/match_rules.js';
 import { toLeague } from '../shared/route.js';
 import { winnerOf } from '../shared/words.js';
 import { legName, placesName, rulingText, sideName, verdictMark, verdictText, whenText } from '../shared/cup_words.js';
@@ -11,7 +11,7 @@ import { legName, placesName, rulingText, sideName, verdictMark, verdictText, wh
  * A walkover has no goals to show, but a result that was overturned has.
  * @param {Api.Fixture} fixture
  */
-const hasGoals = ({ score }) => score && (isByGoals(score) || score.home > 0 || score.away > 0);
+const hasGoals = ({ score }) => score && !isWalkover(score);
 
 const figure = (kind, label, value) =>
   span({ class: classes('tie-goals', kind) }, unseen(label ? ` ${label}: ` : ' '), value);
@@ -86,7 +86,9 @@ export const matchSides = (cup, match, home, away, live) =>
     div(
       { class: classes('tie-side', winnerOf(match) === name && 'won') },
       sideLabel({ cup }, side),
-      (live || hasGoals(match)) && figure('', '', (live ?? match).score[name])
+      live || hasGoals(match)
+        ? figure('', '', (live ?? match).score[name])
+        : winnerOf(match) === name && figure('', '', walkoverMark(match.score))
     )
   );
 

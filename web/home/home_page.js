@@ -24,6 +24,9 @@ const mostTables = 4;
 /** Tables that a desktop shows beside the matches. The others follow below. */
 const tablesBeside = 3;
 
+/** A phone lists only these results, so that its first screen reaches the next matches or a table. */
+const mostResultsOnPhone = 4;
+
 /** @param {Api.HomeCompetition} competition */
 const nameOf = ({ name, age_group }) => (name.includes(age_group) ? '' : age_group + ' ') + withoutSeason(name);
 
@@ -171,8 +174,10 @@ export function HomePage({ where, office }) {
   const cups = competitions.filter(x => x.cup);
   const tables = competitions.filter(x => x.table).slice(0, hidden > 0 ? mostTables : Infinity);
   const withoutTable = competitions.filter(x => !x.cup && !x.table);
-  const matches = [matchCard(texts.results, results, competitions), matchCard(texts.next, fixtures, competitions)];
   const isMatchday = fixtures[0]?.fixture.date === localDate(Date.now());
+  const latest =
+    !isMatchday && matchMedia('(max-width: 620px)').matches ? results.slice(0, mostResultsOnPhone) : results;
+  const matches = [matchCard(texts.results, latest, competitions), matchCard(texts.next, fixtures, competitions)];
   const toNotices = more(to('notices', pyramid), isAdmin ? texts.writeNotice : texts.allNotices);
   return div(
     { class: 'league-home' },

@@ -11,14 +11,16 @@ import { adminPages } from '../app/pages.js';
 import { to } from '../shared/route.js';
 import { todayInWords, withoutSeason } from '../shared/words.js';
 import { crestImage } from '../shared/league_crest.js';
-import { leagueEntry } from '../shared/league_data.js';
+import { entriesOf, leagueEntry } from '../shared/league_data.js';
 
 /** @typedef {{scope: import('./scope.js').Scope}} Properties */
 
 /** @param {Properties} properties */
 function Logo({ scope }) {
   const { pyramid, competition } = scope;
-  const name = withoutSeason(leagueEntry(competition?.league)?.pyramid_name ?? '');
+  const name = withoutSeason(
+    (leagueEntry(competition?.league) ?? entriesOf(pyramid).find(x => x.pyramid === pyramid))?.pyramid_name ?? ''
+  );
   return a(
     { class: 'logo', href: pyramid ? to('league', pyramid) : '/', title: texts.frame.home },
     crestImage(scope) ||
@@ -57,7 +59,7 @@ export function Header({ scope }) {
     div(
       { class: 'top-row' },
       el(Logo, { scope }),
-      where.season
+      where.season && where.page !== 'statement'
         ? el(Picker, { where, page: adminPages.includes(where.page) ? where.page : 'table' })
         : div({ class: 'picker' }),
       div(

@@ -17,6 +17,10 @@ const ofWholeLeague = [
   'rollover',
   'cups',
   'entries',
+  'money',
+  'discipline',
+  'people',
+  'history',
   'notices',
   'join',
   'appointments'

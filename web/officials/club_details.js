@@ -5,7 +5,7 @@ import { card, icon } from '../components/pieces.js';
 import { accountsOf, usesTransfers } from '../signed_in/catalogue.js';
 import { texts as office } from '../signed_in/texts/office.js';
 import { pyramidOf, toLeague } from '../shared/route.js';
-import { scoreText } from '../shared/words.js';
+import { shortScoreText } from '../shared/words.js';
 import { isolated } from '../shared/text_direction.js';
 import { kickOffText } from './match_heading.js';
 import { texts } from './texts/club.js';
@@ -43,7 +43,7 @@ export const EarlierResults = ({ items }) =>
     rowList(items, ({ where, team, names, match }) =>
       linkRow({
         href: `${toLeague(where, 'club', team)}?match=${match.number}`,
-        title: `${isolated(names.get(match.home) ?? match.home)} ${scoreText(match.score)} ${isolated(names.get(match.away) ?? match.away)}`,
+        title: `${isolated(names.get(match.home) ?? match.home)} ${shortScoreText(match.score)} ${isolated(names.get(match.away) ?? match.away)}`,
         detail: kickOffText(match)
       })
     )

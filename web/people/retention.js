@@ -18,7 +18,7 @@ const monthsInYear = 12;
 const peoplePerRequest = 50;
 const offeredMonths = [0, 6, 12, 24, 36, 60, 72, 120];
 
-const readRetention = where => read(`${pyramidPath(where)}retention`);
+export const readRetention = where => read(`${pyramidPath(where)}retention`);
 
 const dateText = ms => dates('retention', { dateStyle: 'long' }).format(Number(ms));
 
@@ -45,7 +45,7 @@ async function change(where, method, suffix, body) {
 
 /** Properties: `where`. It shows on This week, also while the league has no matches. */
 export function RetentionBanner({ where }) {
-  const retention = where.page === 'weekend' && readRetention(where).data;
+  const retention = readRetention(where).data;
   const due = retention ? dueOf(retention) : [];
   if (due.length === 0) return null;
   return notice(

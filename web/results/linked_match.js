@@ -16,7 +16,9 @@ export class RevealLinked extends Component {
   componentDidMount() {
     // A page that has just been opened scrolls to its top after it is drawn.
     this.frame = requestAnimationFrame(() => {
-      const target = /** @type {HTMLElement | null} */ (document.querySelector('.weekend .linked'));
+      const target = /** @type {HTMLElement | null} */ (
+        document.querySelector('.task.linked') ?? document.querySelector('.entry.linked')
+      );
       target?.focus({ preventScroll: true });
       target?.scrollIntoView({ block: 'center' });
     });

@@ -1,6 +1,19 @@
 // Everything that an administrator does to one match, on This week and on the match's page.
 import { action, problem } from '../components/controls.js';
-import { a, button, Component, div, el, fieldset, h2, legend, p, section } from '../components/elements.js';
+import {
+  a,
+  button,
+  Component,
+  details,
+  div,
+  el,
+  fieldset,
+  h2,
+  legend,
+  p,
+  section,
+  summary
+} from '../components/elements.js';
 import { isByGoals, isOpen, isUnarranged, takesResult } from '../shared/match_rules.js';
 import { note } from '../signed_in/audience.js';
 import { allowsVoid, isCupTie } from '../signed_in/cup_ties.js';
@@ -119,25 +132,27 @@ export class MatchMenu extends Component {
     }
   }
 
-  /** A group of buttons, and below it the form that one of them has opened. */
-  group(title, ...buttons) {
+  /** The form that one of these buttons has opened, if any. */
+  formBelow(buttons) {
     const { part } = this.state;
+    return buttons.some(x => x?.key === part) && div({ class: 'match-form', key: part, ref: reveal }, this.form(part));
+  }
+
+  group(title, ...buttons) {
     return div(
       { class: 'stack', key: title },
       fieldset({ class: 'choices' }, legend({}, title), div({}, ...buttons)),
-      buttons.some(x => x?.key === part) && div({ class: 'match-form', key: part, ref: reveal }, this.form(part))
+      this.formBelow(buttons)
     );
   }
 
-  /** The groups of buttons while the season can be changed. `report` opens the match report. */
+  /** The routine actions while the season can be changed. `report` opens the match report. */
   changes(report) {
     const { item } = this.props;
     const { match } = item;
-    const { where, names, isCup, entry } = item.division;
+    const { where, names } = item.division;
     const { score } = match;
     const mayPostpone = takesResult(match) && !isUnarranged(match);
-    const mayVoid = allowsVoid(entry.list, match);
-    const { verbs } = texts.change;
     const removal = (label, kind = '') =>
       needsRemovalForm(item) ? this.opener('removal', label, kind) : this.choice(label, () => removeResult(item), kind);
     return [
@@ -146,7 +161,6 @@ export class MatchMenu extends Component {
         this.opener('result', score ? words.correctResult : words.enterResult),
         score && isByGoals(score) && score.home + score.away > 0 && this.opener('scorers', words.scorers),
         this.opener('walkover', score && isCupTie(match) ? words.overturn : words.walkover),
-        this.opener('abandon', words.abandon),
         report,
         score && removal(words.removeResult, 'main'),
         !score && ['ABANDONED', 'VOID'].includes(match.state) && removal(words.reinstate)
@@ -158,15 +172,38 @@ export class MatchMenu extends Component {
           this.opener('postpone', words.otherReason)
         ),
       mayPostpone && p({}, note(office.audience.chosenReason)),
-      this.group(
-        words.fixture,
-        this.opener('move', verbs.move),
-        isOpen(match) && this.opener('reverse', verbs.reverse),
-        isOpen(match) && mayVoid && this.opener('void', verbs.void, 'main'),
-        score && mayVoid && this.opener('annul', verbs.void, 'main'),
-        !score && !isCup && this.choice(words.remove, () => this.remove(), 'main')
-      )
+      this.group(words.fixture, this.opener('move', texts.change.verbs.move))
     ];
+  }
+
+  /** The rare actions, folded away. Each has a line that explains it. */
+  rareChanges() {
+    const { match, division } = this.props.item;
+    const { verbs } = texts.change;
+    const mayVoid = allowsVoid(division.entry.list, match);
+    const all = {
+      abandon: this.opener('abandon', words.abandon),
+      reverse: isOpen(match) && this.opener('reverse', verbs.reverse),
+      void:
+        mayVoid && (isOpen(match) || match.score) && this.opener(match.score ? 'annul' : 'void', verbs.void, 'main'),
+      remove: !match.score && !division.isCup && this.choice(words.remove, () => this.remove(), 'main')
+    };
+    const explained = ([name, control]) =>
+      div(
+        { class: 'stack', key: name },
+        div({ class: 'rare-change' }, control, p({ class: 'quiet' }, words.help[name])),
+        this.formBelow([control])
+      );
+    return details(
+      {},
+      summary({}, words.more),
+      div(
+        { class: 'stack' },
+        Object.entries(all)
+          .filter(([, control]) => control)
+          .map(explained)
+      )
+    );
   }
 
   /** @param {this['props']} properties */
@@ -188,6 +225,7 @@ export class MatchMenu extends Component {
       setAsideNote(setAsideCards(this.sheet)),
       closed ? [closed, report && this.group(words.result, report)] : this.changes(report),
       el(RefereeChoice, { season: this.props.season, item }),
+      !closed && this.rareChanges(),
       close &&
         p(
           { class: 'more-actions' },

@@ -8,10 +8,10 @@ import { adminPart, loadedOffice } from '../shared/lazy.js';
 import { hidesResults, readCup } from '../shared/league_data.js';
 import { liveMark } from '../shared/live_mark.js';
 import { byDay, liveOf, matchLine, stateOf } from '../shared/match_list.js';
-import { crest, formMarks } from '../shared/league_pieces.js';
+import { crest, formMarks, walkoverMark } from '../shared/league_pieces.js';
 import { card, empty, heading, instead, linkButton } from '../components/pieces.js';
 import { reasonOf } from '../shared/match_reason.js';
-import { isPlayed, isStruck, isSuperseded, isUnarranged } from '../shared/match_rules.js';
+import { isPlayed, isStruck, isSuperseded, isUnarranged, isWalkover } from '../shared/match_rules.js';
 import { PageTools } from '../shared/page_tools.js';
 import { leaguePath, toLeague } from '../shared/route.js';
 import { texts as teamTexts } from '../team_page/texts/team.js';
@@ -19,7 +19,7 @@ import { readVenue, venueLines } from '../team_page/venue.js';
 import { positionOf, tiedWith } from '../shared/table_positions.js';
 import { teamSheet } from '../shared/team_sheet.js';
 import { texts as liveTexts } from '../shared/texts/live.js';
-import { day, versus } from '../shared/words.js';
+import { day, goalsText, versus } from '../shared/words.js';
 import { texts as matchTexts } from './texts/match.js';
 import { goalEntries, Timeline } from './timeline.js';
 
@@ -119,7 +119,7 @@ function Summary({ where, match, list, cup, names }) {
       score
         ? strong(
             { class: classes('big-score', live && 'is-live'), 'aria-live': 'polite' },
-            `${score.home}${texts.dash}${score.away}`
+            isWalkover(score) ? walkoverMark(score) : goalsText(score)
           )
         : span({ class: 'big-score open' }, match.time || words.versus),
       side(match.away)
@@ -196,16 +196,19 @@ export function MatchPage({ where }) {
   const names = new Map(list.teams.map(x => [x.team, x.name]));
   const shown = { where, match, list, names, cup: match.stage > 0 && readCup(where).data };
   const office = loadedOffice();
+  const isManaged = office?.managesMatches(where);
+  const lineUps = match.score && el(LineUps, shown);
   return div(
     { class: 'match-page' },
     heading(versus(names.get(match.home) ?? '', names.get(match.away) ?? ''), el(PageTools, {})),
     el(Summary, shown),
     office && el(office.RefereeOutcome, { where, number: match.number }),
-    office?.managesMatches(where) && el(MatchAdmin, { where, number: match.number }),
     div(
       { class: 'match-columns' },
-      div({}, el(Incidents, shown), match.score && el(LineUps, shown)),
-      div({}, el(Ground, shown), el(OtherMeetings, shown))
-    )
+      div({}, el(Incidents, shown), !isManaged && lineUps),
+      div({}, isManaged && el(MatchAdmin, { where, number: match.number }), el(Ground, shown), el(OtherMeetings, shown))
+    ),
+    // On a phone they would come between the goals and the secretary's buttons.
+    isManaged && lineUps
   );
 }

@@ -1,14 +1,15 @@
 // One match on This week: its score is saved as it is typed, and a menu has its other actions.
 import { a, button, classes, Component, div, el, input, li, span } from '../components/elements.js';
 import { icon } from '../components/pieces.js';
-import { crest } from '../shared/league_pieces.js';
-import { takesResult } from '../shared/match_rules.js';
+import { crest, walkoverMark } from '../shared/league_pieces.js';
+import { isWalkover, takesResult } from '../shared/match_rules.js';
 import { needsShootout } from '../signed_in/cup_ties.js';
 import { expected, recordScore } from '../signed_in/matches.js';
 import { send } from '../signed_in/outbox.js';
 import { mayDiscard, unsaved } from '../signed_in/unsaved.js';
 import { isDue, today } from '../signed_in/weeks.js';
 import { toLeague } from '../shared/route.js';
+import { goalsText } from '../shared/words.js';
 import { titleOf } from '../fixtures/league_matches.js';
 import { MatchDetails } from './match_details.js';
 import { MatchMenu } from './match_menu.js';
@@ -21,6 +22,9 @@ import { texts } from '../fixtures/texts/matches.js';
 /** @import { LeagueMatch } from '../fixtures/league_matches.js' */
 
 const words = texts.row;
+
+/** @param {Api.Score} score */
+const awardedScore = score => (isWalkover(score) ? walkoverMark(score) : goalsText(score));
 
 /** Up and down, as in a table. */
 function goBeside(from, rows) {
@@ -184,7 +188,7 @@ export class MatchRow extends Component {
             span({ class: 'dash', 'aria-hidden': 'true' }, '–'),
             this.goals('away')
           )
-        : div({ class: 'entry-goals none' }, '–'),
+        : div({ class: 'entry-goals none' }, match.score ? awardedScore(match.score) : '–'),
       this.side('away'),
       button(
         {

@@ -8,7 +8,7 @@ import { divisionHeading } from '../shared/division_heading.js';
 import { ask, send } from '../signed_in/outbox.js';
 import { unsaved } from '../signed_in/unsaved.js';
 import { go, leaguePath, toLeague } from '../shared/route.js';
-import { dayOfSeason, scoreText, versus } from '../shared/words.js';
+import { dayOfSeason, shortScoreText, versus } from '../shared/words.js';
 import { isolated } from '../shared/text_direction.js';
 import { Form } from '../signed_in/forms.js';
 import { competitionsOf, readLeagueSeason } from '../signed_in/league_season.js';
@@ -64,7 +64,7 @@ function reviewOf(change) {
       { key: i },
       x.date && `${dayOfSeason(x.date)}: `,
       x.score
-        ? `${isolated(names.get(x.home) ?? x.home)} ${scoreText(x.score)} ${isolated(names.get(x.away) ?? x.away)}`
+        ? `${isolated(names.get(x.home) ?? x.home)} ${shortScoreText(x.score)} ${isolated(names.get(x.away) ?? x.away)}`
         : versus(names.get(x.home), names.get(x.away))
     );
   const part = (matches, sentence) =>

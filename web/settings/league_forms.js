@@ -1,7 +1,7 @@
 // The forms of Settings that change the league itself: its details and its divisions.
 import { action, buttonRow, checkField, confirmation, selectField, textField } from '../components/controls.js';
 import { linkButton } from '../components/pieces.js';
-import { Component, div, el, fieldset, h2, legend } from '../components/elements.js';
+import { Component, details, div, el, fieldset, h2, legend, summary } from '../components/elements.js';
 import { refreshLeagueList } from '../shared/league_data.js';
 import { note } from '../signed_in/audience.js';
 import { send } from '../signed_in/outbox.js';
@@ -57,7 +57,7 @@ function timeZones(present) {
 }
 
 export class DetailsForm extends LeagueForm {
-  render(_, { league, saved }) {
+  render({ season }, { league, saved }) {
     const settings = league.settings ?? {};
     const field = (name, label) => ({
       label,
@@ -65,6 +65,11 @@ export class DetailsForm extends LeagueForm {
       value: settings[name] ?? '',
       change: value => this.edit({ settings: { ...settings, [name]: value } })
     });
+    const money = [
+      checkField(field('uses_wages', texts.usesWages)),
+      checkField(field('uses_transfers', texts.usesTransfers))
+    ];
+    const stored = season.league.settings;
     const fields = [
       textField({
         ...field('name', texts.name),
@@ -87,8 +92,9 @@ export class DetailsForm extends LeagueForm {
         type: 'email',
         note: note(texts.senderAddressHelp)
       }),
-      checkField(field('uses_wages', texts.usesWages)),
-      checkField(field('uses_transfers', texts.usesTransfers))
+      ...(stored?.uses_wages || stored?.uses_transfers
+        ? money
+        : [details({}, summary({}, texts.advanced), div({ class: 'stack' }, ...money))])
     ];
     const form = { save: () => this.update({ settings }), done: x => this.finish(x, texts.saved) };
     return [confirmation(saved), div({ class: 'card' }, el(Form, form, ...fields))];

@@ -4,12 +4,14 @@ import { isRemoved } from '../rollover/undo_page.js';
 import { hasLaterSeason } from '../shared/later_season.js';
 import { to, toLeague } from '../shared/route.js';
 import { may, readRights } from '../signed_in/catalogue.js';
+import { ownPyramid } from '../setup/setup_store.js';
 import { texts } from './texts/settings.js';
 
 /** @import { DivisionView, Where } from '../signed_in/league_season.js' */
 
 /**
  * @typedef {object} Setting
+ * @property {string} name Its key in the texts.
  * @property {string} title
  * @property {string} detail
  * @property {string} keywords Other words by which the search finds it.
@@ -23,7 +25,7 @@ import { texts } from './texts/settings.js';
  * @param {string} [kind]
  * @returns {Setting}
  */
-const setting = (name, href, kind) => ({ ...texts.links[name], href, kind });
+const setting = (name, href, kind) => ({ ...texts.links[name], name, href, kind });
 
 /** @param {DivisionView} competition */
 function competitionSettings({ where, name, entry, isCup }) {
@@ -31,7 +33,7 @@ function competitionSettings({ where, name, entry, isCup }) {
   const form = (key, message, kind) => {
     const { title, detail, keywords } = texts.forms[key];
     const href = toLeague(where, 'do', message);
-    return may(message, where) && { title, detail: detail(name, where.season), keywords, href, kind };
+    return may(message, where) && { name: key, title, detail: detail(name, where.season), keywords, href, kind };
   };
   // A cup refuses these, or its own page has them.
   const ofDivision = [
@@ -44,10 +46,11 @@ function competitionSettings({ where, name, entry, isCup }) {
 
 /**
  * @param {Where} where
+ * @param {Api.LeagueSettings | undefined} settings
  * @param {DivisionView} [competition] The one that is chosen in the group `competition`.
  * @returns {{name: string, settings: Setting[]}[]}
  */
-export function settingGroups(where, competition) {
+export function settingGroups(where, settings, competition) {
   /** @type {(name: string, kind?: string) => Setting} */
   const part = (name, kind) => setting(name, toLeague(where, 'settings', name), kind);
   /** @param {string} name */
@@ -59,8 +62,11 @@ export function settingGroups(where, competition) {
     !isRemoved(where) &&
     mayUndoStart(where) &&
     setting('undo', undoAddress({ league: where.league, season: before }), 'danger');
+  const details = { ...part('details'), detail: texts.detailsInclude(settings?.uses_wages, settings?.uses_transfers) };
+  // An account that belongs to a league cannot create a second one.
+  const newLeague = !ownPyramid() && setting('new', to('office', 'new'));
   const groups = {
-    league: [part('details'), part('divisions'), page('join'), setting('new', to('office', 'new'))],
+    league: [details, part('divisions'), page('join'), newLeague],
     rules: [page('calendar'), page('rules'), part('ages'), part('suspensions')],
     sharing: [page('site'), part('files'), part('webhooks')],
     competition: competition ? competitionSettings(competition) : [],

@@ -2,6 +2,7 @@
 import { a, el, p } from '../components/elements.js';
 import { instead, linkButton, notice } from '../components/pieces.js';
 import { toLeague } from '../shared/route.js';
+import { advancedSettings } from './advanced_settings.js';
 import { AgeLimitsForm } from '../squads/age_limits_form.js';
 import { SuspensionRules } from '../discipline/suspension_rules.js';
 import { PartNotice } from '../signed_in/large_league.js';
@@ -54,7 +55,8 @@ export function SettingsPage({ where }) {
       instead(source, texts.theSettings) ?? el(subPages[name], { where, season: source.data, key: name }),
       p({}, a({ class: 'more', href: toLeague(where, 'settings') }, texts.back))
     );
-  // A group that came later would move the links under the user's finger.
-  if (!source.data && !source.problem) return page(texts.title, instead(source, texts.theSettings));
-  return el(SettingsList, { where, season: source.data });
+  const advanced = source.data ? advancedSettings(where, source.data) : source.problem && [];
+  // A link that came later would move the others under the user's finger.
+  if (!advanced) return page(texts.title, instead({}, texts.theSettings));
+  return el(SettingsList, { where, season: source.data, advanced });
 }

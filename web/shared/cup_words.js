@@ -1,7 +1,7 @@
 // The names of a cup's rounds, teams and matches, and how its ties were decided.
 import { texts } from '../components/language.js';
 import { phraseText } from '../components/phrases.js';
-import { hasShootout, isUnarranged } from './match_rules.js';
+import { hasShootout, isUnarranged, isWalkover } from './match_rules.js';
 import { dayOfSeason, scoreNote } from './words.js';
 import '../texts/cup.js';
 
@@ -123,7 +123,7 @@ const lastScore = tie => tie.matches.findLast(x => x.score)?.score;
 function awardText(tie) {
   const score = tie.matches.findLast(x => x.score && x.score.award !== 'BY_GOALS')?.score;
   if (!tie.winner) return texts.cup.bothOut;
-  return score?.home || score?.away ? texts.match.states.AWARDED : texts.cup.walkover;
+  return score && !isWalkover(score) ? texts.match.states.AWARDED : texts.cup.walkover;
 }
 
 /**

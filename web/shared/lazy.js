@@ -3,7 +3,7 @@
 import { Component, div, el } from '../components/elements.js';
 import { holder } from '../components/account.js';
 import { read, redraw, setSavedReads } from '../components/data.js';
-import { loadParts, texts } from '../components/language.js';
+import { loadParts, loadPublicParts, texts } from '../components/language.js';
 import { loadStyle, withStyles } from '../components/load_style.js';
 import { loadPhrases } from '../components/phrases.js';
 import { heading } from '../components/pieces.js';
@@ -26,7 +26,7 @@ export function setLoaders(all) {
 }
 
 /** The texts of signed-in pages. They must be there before the pages' modules are imported. */
-export const loadSignedInTexts = () => Promise.all([loadParts(), loadPhrases()]);
+export const loadSignedInTexts = () => Promise.all([loadPublicParts(), loadParts(), loadPhrases()]);
 
 /** A visitor's first view has the connection to itself for this long. */
 const firstViewMs = 3000;
@@ -48,6 +48,9 @@ export function prepareForOffline() {
   setTimeout(loadOffline, firstViewMs);
   if (holder() || navigator.serviceWorker?.controller) loadOffline();
 }
+
+/** Whether answers are being saved, so that the page can be used without a connection. */
+export const savesReads = () => Boolean(offline && navigator.serviceWorker);
 
 export const loadComingMatches = () =>
   loadSignedInTexts()
@@ -73,7 +76,7 @@ export const loadingPage = () =>
 const loadPage = load =>
   withStyles(() => {
     loadStyle('/page/pages.css');
-    return Promise.all([load(), loaders.pageTexts()]).then(([x]) => x);
+    return Promise.all([load(), loaders.pageTexts(), loadPublicParts()]).then(([x]) => x);
   });
 
 /**

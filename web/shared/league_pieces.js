@@ -1,7 +1,7 @@
 // Pieces that several of the league's pages share.
 import { classes, div, path, rect, span, svg, text, unseen } from '../components/elements.js';
 import { texts } from '../components/language.js';
-import { initials } from './words.js';
+import { goalsText, initials, scoreText } from './words.js';
 
 const hue = key => {
   let hash = 2166136261;
@@ -9,29 +9,57 @@ const hue = key => {
   return (hash >>> 0) % 360;
 };
 
-/** Two colours that are a team's own, of its key. */
-export const colours = key => {
+/** A team's two colours, which follow from its key. White can be read on the first. */
+const colours = key => {
   const first = hue(key);
   const light = hue(key + '/second') % 3 === 0;
   return [
-    `hsl(${first} 64% 34%)`,
-    light ? `hsl(${first} 30% 88%)` : `hsl(${(first + 40 + (hue(key + '/') % 60)) % 360} 70% 52%)`
+    `hsl(${first} 64% 28%)`,
+    light ? `hsl(${first} 30% 78%)` : `hsl(${(first + 40 + (hue(key + '/') % 60)) % 360} 70% 52%)`
   ];
 };
 
-/** A crest: decoration, the name stands beside it. */
+/** A smaller crest has room for only one letter. */
+const largeCrest = 40;
+
+/** The patterns leave the middle free, so that the letters stand on the dark colour. */
+const patterns = [
+  'M3 3h18v4.5H3z',
+  'M4.8 17.8h14.4c-1.7 2-4.2 3.3-7.2 4.2-3-.9-5.5-2.2-7.2-4.2z',
+  'M3 3h6L3 8zM21 3h-6l6 5z'
+];
+
+/** A crest is decoration: the team's name stands beside it. */
 export const crest = (key, name, size = 26) => {
   const [ground, stripe] = colours(key);
-  const kind = hue(key + '/') % 3;
-  const shield = 'M3 3h18v10c0 5-4 7.5-9 9-5-1.5-9-4-9-9z';
-  const mark = ['M12 3h9v10c0 5-4 7.5-9 9z', 'M3 3h18v4.5H3z', 'M3 3h5l13 11.5a12 12 0 0 1-3 4.5L3 6z'][kind];
+  const letters = [...initials(name)];
+  const isLarge = size >= largeCrest;
+  const fit = isLarge && letters.length > 2 && { textLength: 14, lengthAdjust: 'spacingAndGlyphs' };
   return svg(
     { class: 'crest', viewBox: '0 0 24 24', width: size, height: size, 'aria-hidden': 'true' },
-    path({ d: shield, fill: ground }),
-    path({ d: mark, fill: stripe }),
-    text({ x: 12, y: 15.2, 'text-anchor': 'middle', 'font-size': 7.5, class: 'crest-letters' }, initials(name))
+    path({ d: 'M3 3h18v10c0 5-4 7.5-9 9-5-1.5-9-4-9-9z', fill: ground }),
+    path({ d: patterns[hue(key + '/') % 3], fill: stripe }),
+    text(
+      {
+        x: 12,
+        y: isLarge ? 15 : 16.4,
+        'text-anchor': 'middle',
+        'font-size': isLarge ? 6.5 : 10.5,
+        class: 'crest-letters',
+        ...fit
+      },
+      isLarge ? letters.join('') : letters[0]
+    )
   );
 };
+
+/**
+ * "H/W" in place of a walkover's goals, which a screen reader says in full.
+ * @param {import('./match_rules.js').Score} score
+ * @param {string} [kind] Its class.
+ */
+export const walkoverMark = (score, kind) =>
+  span({ class: kind, role: 'img', 'aria-label': scoreText(score), title: scoreText(score) }, goalsText(score));
 
 /** "WDLWW", the newest last, as marks. */
 export const formMarks = letters => {

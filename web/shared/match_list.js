@@ -3,11 +3,11 @@ import { a, classes, li, span, strong } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { texts } from '../components/language.js';
 import { hidesResults, leagueEntry } from './league_data.js';
-import { crest } from './league_pieces.js';
+import { crest, walkoverMark } from './league_pieces.js';
 import { localDate } from './league_time.js';
-import { isByGoals, isScheduled, isStruck, isSuperseded, isUnarranged } from './match_rules.js';
+import { isByGoals, isScheduled, isStruck, isSuperseded, isUnarranged, isWalkover } from './match_rules.js';
 import { leaguePath, toLeague } from './route.js';
-import { dayOfSeason, scoreNote, shortName, winnerOf } from './words.js';
+import { awardText, dayOfSeason, scoreNote, shortName, winnerOf } from './words.js';
 
 /** @import { Where } from './route.js' */
 
@@ -27,7 +27,7 @@ export const stateOf = (where, x) => {
   const { score } = x;
   const rules = where.rules ?? read(`${leaguePath(where)}fixtures`).data?.rules;
   if (score && rules && isStruck(x, rules)) return texts.match.struck;
-  if (score && !isByGoals(score)) return texts.match.awarded;
+  if (score && !isByGoals(score)) return awardText(score);
   if (score && scoreNote(score)) return scoreNote(score);
   if (isUnarranged(x)) return texts.match.unarranged;
   if (isSuperseded(x)) return texts.match.superseded;
@@ -58,6 +58,12 @@ const lateMs = 3 * 3600000;
 export const isPlayedToday = x => isScheduled(x) && [0, lateMs].some(ms => x.date === localDate(Date.now() - ms));
 
 /**
+ * Whether a match is still to come. One whose date has passed is waiting for its result instead.
+ * @param {Api.Fixture} x
+ */
+export const isUpcoming = x => isScheduled(x) && x.date >= localDate(Date.now() - lateMs);
+
+/**
  * A match's live score, if it has one. Only a match today causes a request.
  * @param {Api.Fixture} x
  */
@@ -72,6 +78,16 @@ export const liveOf = (where, x) =>
  */
 export const liveText = live =>
   texts.match.liveAfter[live.entries.filter(x => !x.team).at(-1)?.kind ?? ''] ?? texts.match.live;
+
+/** @param {Api.Score} score */
+const goalsOf = score =>
+  isWalkover(score)
+    ? walkoverMark(score, 'kick-off')
+    : [
+        span({ class: 'home-goals' }, score.home),
+        span({ class: 'dash' }, texts.dash),
+        span({ class: 'away-goals' }, score.away)
+      ];
 
 /**
  * `note` is shown below the teams: the date, in lists that do not say it otherwise, or the ground.
@@ -92,17 +108,12 @@ export function matchLine(where, names, x, note = '') {
   const beside = [x.decider && texts.match.decider, stateOf(where, x), note].filter(Boolean).join(' · ');
   const live = liveOf(where, x);
   const { score } = live ?? x;
-  const goals = score && [
-    span({ class: 'home-goals' }, score.home),
-    span({ class: 'dash' }, texts.dash),
-    span({ class: 'away-goals' }, score.away)
-  ];
   return li(
     { class: classes('match', score ? 'played' : 'to-come'), key: x.number },
     a(
       { href: toLeague(where, 'match', String(x.number)) },
       side(x.home, true),
-      span({ class: 'score' }, goals || span({ class: 'kick-off' }, x.time || texts.match.versus)),
+      span({ class: 'score' }, score ? goalsOf(score) : span({ class: 'kick-off' }, x.time || texts.match.versus)),
       side(x.away, false),
       (live || beside) && span({ class: 'extra' }, live && [strong({ class: 'tag bad' }, liveText(live)), ' '], beside)
     )

@@ -81,5 +81,11 @@ export const isStruck = (match, rules) => isExpelled(rules, match.home) || isExp
  */
 export const isByGoals = score => (score.award ?? 'BY_GOALS') === 'BY_GOALS';
 
+/**
+ * Whether the league awarded a match without goals. It is stored as 0–0, which must not read as a draw.
+ * @param {Score} score
+ */
+export const isWalkover = score => !isByGoals(score) && !score.home && !score.away;
+
 /** @param {Score} score */
 export const hasShootout = score => Boolean(score.shootout_home || score.shootout_away);

@@ -2,7 +2,7 @@
 import { dates } from '../components/formats.js';
 import { texts } from '../components/language.js';
 import { localDate } from './league_time.js';
-import { hasShootout, isKnockout } from './match_rules.js';
+import { hasShootout, isKnockout, isWalkover } from './match_rules.js';
 import { isolated } from './text_direction.js';
 
 const dateParts = { day: 'numeric', month: 'short', timeZone: 'UTC' };
@@ -52,13 +52,33 @@ export const scoreNote = score =>
     .join(', ');
 
 /**
- * "2–1", "2–1 (a.e.t.)" or "1–1 (4–3 pens)".
+ * "2–1", or "H/W" for a home walkover.
+ * @param {import('./match_rules.js').Score} score
+ */
+export const goalsText = score =>
+  isWalkover(score) ? texts.match.walkoverMarks[score.award ?? ''] : `${score.home}${texts.dash}${score.away}`;
+
+/**
+ * "2–1", "2–1 (a.e.t.)", "1–1 (4–3 pens)" or "Home walkover".
  * @param {import('./match_rules.js').Score} score
  */
 export function scoreText(score) {
-  const goals = `${score.home}${texts.dash}${score.away}`;
+  if (isWalkover(score)) return texts.match.walkovers[score.award ?? ''];
+  const goals = goalsText(score);
   return scoreNote(score) ? `${goals} (${scoreNote(score)})` : goals;
 }
+
+/**
+ * The same between two teams' names, where a walkover is "H/W".
+ * @param {import('./match_rules.js').Score} score
+ */
+export const shortScoreText = score => (isWalkover(score) ? goalsText(score) : scoreText(score));
+
+/**
+ * The note beside a result that the league decided: "Home walkover", or "awarded" if it has goals.
+ * @param {import('./match_rules.js').Score} score
+ */
+export const awardText = score => (isWalkover(score) ? scoreText(score) : texts.match.awarded);
 
 /** "Ash Rovers v Elm Town". */
 export const versus = (home, away) => texts.match.pair(isolated(home), isolated(away));

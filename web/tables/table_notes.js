@@ -6,7 +6,7 @@ import { leagueEntry } from '../shared/league_data.js';
 import { hasShootout, isByGoals } from '../shared/match_rules.js';
 import { toLeague } from '../shared/route.js';
 import { decisiveTies } from '../shared/table_positions.js';
-import { birthday } from '../shared/words.js';
+import { birthday, goalsText } from '../shared/words.js';
 import { isolated } from '../shared/text_direction.js';
 
 /**
@@ -38,11 +38,11 @@ const adjustmentText = ({ points, date, reason }) =>
  * @param {Api.Fixture} match
  */
 function deciderNote(where, names, match) {
-  const { home, away, shootout_home, shootout_away } = match.score;
+  const { shootout_home, shootout_away } = match.score;
   const how = hasShootout(match.score)
     ? texts.match.penalties(shootout_home, shootout_away)
     : !isByGoals(match.score) && texts.match.awarded;
-  const result = `${isolated(names.get(match.home) ?? match.home)} ${home}${texts.dash}${away} ${isolated(names.get(match.away) ?? match.away)}`;
+  const result = `${isolated(names.get(match.home) ?? match.home)} ${goalsText(match.score)} ${isolated(names.get(match.away) ?? match.away)}`;
   return [
     texts.table.notes.decider,
     a({ href: toLeague(where, 'match', String(match.number)) }, result + (how ? ` (${how})` : ''))

@@ -3,9 +3,9 @@ import { a, div, el, h2, p, section, ul } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { divisionHeading } from '../shared/division_heading.js';
 import { texts } from '../components/language.js';
-import { later, loadSignedInTexts } from '../shared/lazy.js';
+import { later, loadSignedInTexts, savesReads } from '../shared/lazy.js';
 import { leagueTable } from './league_table.js';
-import { byDay, comingLine, matchLine, teamNames } from '../shared/match_list.js';
+import { byDay, comingLine, isUpcoming, matchLine } from '../shared/match_list.js';
 import { isScheduled } from '../shared/match_rules.js';
 import { empty, instead } from '../components/pieces.js';
 import { progress } from '../shared/league_pieces.js';
@@ -18,6 +18,26 @@ import { actualMoves } from './table_moves.js';
 const EmbedHelp = later(() => import('../embedding/embed_help.js').then(x => x.EmbedHelp), true);
 
 const listed = 6;
+
+/** The results, and the scheduled matches, that the first view asks for. Some may be overdue. */
+const nearest = 24;
+
+/**
+ * The whole fixture list is several times the size of all the page's other data. It is read only if
+ * its nearest matches are not enough, or to be saved for the other pages' use without a connection.
+ * @param {import('../shared/route.js').Where} where
+ * @returns {Api.FixtureList | undefined}
+ */
+function readFixtures(where) {
+  const path = /** @type {const} */ (`${leaguePath(where)}fixtures`);
+  const whole = savesReads() && read(path).data;
+  if (whole) return whole;
+  const part = read(`${path}?nearest=${nearest}`);
+  const scheduled = part.data?.fixtures.filter(isScheduled) ?? [];
+  const isShort = scheduled.length >= nearest && scheduled.filter(isUpcoming).length < listed;
+  // A gateway of an earlier release refuses the parameter.
+  return ((isShort || part.problem?.code === 'invalid-argument') && read(path).data) || part.data;
+}
 
 const matches = (title, list, none, ...more) =>
   section(
@@ -34,15 +54,16 @@ export function TablePage({ where, site }) {
   const words = texts.table;
   const source = read(`${leaguePath(where)}table`);
   const stats = read(`${leaguePath(where)}stats`);
-  const fixtures = read(`${leaguePath(where)}fixtures`);
+  const fixtures = readFixtures(where);
   const positions = read(`${leaguePath(where)}positions`);
   const missing = instead(source, words.theTable, 20);
   if (missing) return div({}, divisionHeading(where, words.title), missing);
   const { rows, results, fixtures: all, complete } = source.data;
-  const names = teamNames(where);
-  const list = [...(fixtures.data?.fixtures ?? [])].sort(byDay);
+  const names = new Map(fixtures?.teams.map(x => [x.team, x.name]));
+  const withRules = { ...where, rules: fixtures?.rules ?? {} };
+  const list = [...(fixtures?.fixtures ?? [])].sort(byDay);
   const news = list.filter(x => x.score).slice(-listed);
-  const coming = list.filter(isScheduled).slice(0, listed);
+  const coming = list.filter(isUpcoming).slice(0, listed);
   return div(
     { class: 'table-page' },
     divisionHeading(
@@ -61,7 +82,7 @@ export function TablePage({ where, site }) {
           : leagueTable({
               where,
               data: source.data,
-              season: fixtures.data,
+              season: fixtures,
               stats: stats.data,
               positions: positions.data,
               correct: actualMoves
@@ -72,12 +93,12 @@ export function TablePage({ where, site }) {
         coming.length > 0 &&
           matches(
             words.next,
-            coming.map(x => comingLine(where, names, x)),
+            coming.map(x => comingLine(withRules, names, x)),
             ''
           ),
         matches(
           words.latest,
-          news.reverse().map(x => matchLine(where, names, x)),
+          news.reverse().map(x => matchLine(withRules, names, x)),
           words.noneYet,
           a({ class: 'more', href: toLeague(where, 'fixtures') }, words.all),
           a({ class: 'more next', href: toLeague(where, 'positions') }, words.positions),

@@ -6,11 +6,11 @@ import { texts as common } from '../components/language.js';
 import { card, empty, instead, linkButton } from '../components/pieces.js';
 import { roundOfMatch } from '../shared/cup_words.js';
 import { hidesResults } from '../shared/league_data.js';
-import { crest } from '../shared/league_pieces.js';
+import { crest, walkoverMark } from '../shared/league_pieces.js';
 import { stateOf } from '../shared/match_list.js';
-import { isByGoals, isOpen, isPlayed, isStruck } from '../shared/match_rules.js';
+import { isByGoals, isOpen, isPlayed, isStruck, isWalkover } from '../shared/match_rules.js';
 import { leaguePath, toLeague } from '../shared/route.js';
-import { dayOfSeason, outcome, scoreNote } from '../shared/words.js';
+import { awardText, dayOfSeason, goalsText, outcome, scoreNote } from '../shared/words.js';
 import { texts } from './texts/team.js';
 import { matchesOf } from '../shared/competitions.js';
 
@@ -84,7 +84,7 @@ function PositionChart({ team, positions }) {
  * @param {Api.Score | undefined} ownScore
  */
 function noteOf({ match, where, cup }, ownScore) {
-  const played = ownScore && (isByGoals(ownScore) ? scoreNote(ownScore) : common.match.awarded);
+  const played = ownScore && (isByGoals(ownScore) ? scoreNote(ownScore) : awardText(match.score));
   return [cup && `${cup.league_name}: ${roundOfMatch(cup, match)}`, played ?? stateOf(where, match)]
     .filter(Boolean)
     .join(' · ');
@@ -118,7 +118,7 @@ function ownMatch(team, entry) {
       ? span(
           { class: 'own-score' },
           span({ class: 'mark ' + result, 'aria-hidden': 'true' }, common.form.letters[result]),
-          strong({}, [ownScore.home, ownScore.away].join(common.dash)),
+          strong({}, isWalkover(score) ? walkoverMark(score) : goalsText(ownScore)),
           unseen(common.form.said[result])
         )
       : span(

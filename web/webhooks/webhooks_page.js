@@ -41,6 +41,9 @@ const listPaths = where =>
     webhookPath({ tenant })
   );
 
+/** @returns {{data: Api.WebhookList | null, problem: any}[]} */
+export const readWebhookLists = where => listPaths(where).map(x => readOnce(x));
+
 /** It reads the webhooks when it appears, and does not poll. Properties: `where`. */
 export class StoppedWebhooks extends Component {
   componentDidMount() {
@@ -48,8 +51,8 @@ export class StoppedWebhooks extends Component {
   }
 
   render({ where }) {
-    const stopped = listPaths(where)
-      .flatMap(x => /** @type {Api.WebhookList} */ (readOnce(x).data)?.webhooks ?? [])
+    const stopped = readWebhookLists(where)
+      .flatMap(x => x.data?.webhooks ?? [])
       .filter(hasStopped);
     if (stopped.length === 0) return null;
     return notice(

@@ -354,7 +354,7 @@ test('every free-text field says who will see it', async () => {
   const windows = [{ name: 'always', from: '01-01', to: '12-31' }];
   await ask('PATCH', `/v1/leagues/${league}/rules`, { windows });
   const page = await asBoss(`/league/${league}/now/settings`);
-  await page.waitForSelector('a.row[href*="/do/"]');
+  await page.waitForSelector('a.row[href*="/do/"]', { state: 'attached' });
   const forms = await page.$$eval('a.row[href*="/do/"]', all => all.map(x => x.pathname.split('/now/')[1]));
   assert.ok(!forms.includes('do/league.reserve'), 'reservations are not for people');
   const more = [
@@ -397,7 +397,7 @@ test('every free-text field says who will see it', async () => {
 
 test('every field and choice of the generated forms has a text', async () => {
   const page = await asBoss(`/league/${await makeLeague()}/now/settings`);
-  await page.waitForSelector('a.row[href*="/do/"]');
+  await page.waitForSelector('a.row[href*="/do/"]', { state: 'attached' });
   const listed = await page.$$eval('a.row[href*="/do/"]', all => all.map(x => x.href.split('/do/')[1]));
   const missing = await page.evaluate(async offered => {
     const { catalogue, me } = await import('/page/signed_in/catalogue.js');

@@ -130,6 +130,7 @@ test('joined leagues get one name, their clubs and each team once', async () => 
 
   const page = await secretary.phone('/league/one/2025-26/settings');
   const taps = new Taps(page);
+  await taps.tap('Advanced');
   await taps.tap(/^Add another league/u);
   await taps.choose('joining', 'Millbrook Division Two 2025/26');
   await sees(page, 'Northgate and Northgate Reserves');

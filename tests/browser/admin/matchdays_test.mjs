@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { checkPage, RealBrowser, sizes } from '../../support/browser/real_browser.mjs';
+import { unfold } from '../../support/browser/secretary.mjs';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
 import { RealFront } from '../../support/front/real_front.mjs';
 
@@ -269,6 +270,10 @@ test('a result is corrected in a form that has its score and the teams’ names'
 });
 
 test('an abandoned match is replayed on another date and pitch', async () => {
+  const visible = await page.locator('.match-menu .choice:visible').allInnerTexts();
+  assert.deepEqual(visible, ['Correct result', 'Scorers', 'Walkover', 'Remove result', 'Move']);
+  await unfold(page, 'More actions');
+  await page.locator('.rare-change', { hasText: 'Abandon' }).getByText('started but was not finished').waitFor();
   await tap('Abandon');
   await page.fill('input[name=reason]', 'Floodlight failure');
   await tap('Abandon match');
@@ -285,6 +290,7 @@ test('an abandoned match is replayed on another date and pitch', async () => {
 test('a match is reversed with its return match, or alone', async () => {
   const homes = async () => (await stored(one)).filter(x => [6, 12].includes(x.number)).map(x => x.home);
   await open('match/6');
+  await unfold(page, 'More actions');
   await tap('Reverse');
   await tap('Reverse 2 matches');
   await page.waitForSelector('text=2 matches reversed.');
@@ -332,6 +338,7 @@ test('selected matches are voided, and one is deleted', async () => {
   await page.waitForSelector('text=2 matches voided.');
   assert.equal((await stored(two)).filter(x => x.state === 'VOID').length, 2);
   await open('match/6', two);
+  await unfold(page, 'More actions');
   await tap('Delete');
   await page.waitForSelector('text=Old Boys v Eastfield United was deleted.');
   assert.equal((await stored(two)).length, 11);

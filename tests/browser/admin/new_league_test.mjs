@@ -168,11 +168,13 @@ test('settings and the calendar are changed in forms that show the present value
   await checkPage(page, 'settings', whole);
   await page.click('a:has(strong:text-is("League details"))');
   assert.equal(await page.inputValue('[name=time_zone]'), 'Europe/London');
+  await tap(page, 'Advanced');
   await enter(page, { sender_name: 'Erika at Millbrook', uses_transfers: true });
   await tap(page, 'Save');
   await sees(page, 'Settings saved.');
   await checkPage(page, 'settings-details', whole);
   await tap(page, 'Back to Settings');
+  await sees(page, 'Name, time zone, transfers and email sender');
   await page.click('a:has(strong:text-is("Divisions"))');
   assert.ok(await page.isChecked('[name=separate_club_teams]'), 'set-up keeps reserve teams apart');
   await enter(page, { [`name-${key}.3`]: 'Division Two', separate_club_teams: false });
@@ -589,4 +591,37 @@ test('the rollover of a large league finds a division by its age group', async (
   const page = await secretary.phone('/league/wide.1/2025-26/rollover');
   await enter(page, { 'find-division': 'U16' });
   await sees(page, 'Ash33');
+});
+
+test('a league of eight teams has its rare settings under Advanced, until it uses them', async () => {
+  await secretary.oldLeague('octet', ['Ash', 'Bay', 'Cove', 'Dale', 'Elm', 'Fir', 'Glen', 'Holt']);
+  const holder = await secretary.leagueAdministrator('octet/sam');
+  const page = await secretary.phone('/league/octet/2025-26/settings', { holder });
+  const shown = async () => {
+    await sees(page, 'Name, time zone and email sender');
+    return page.locator('main a.row strong:visible').allInnerTexts();
+  };
+  const routine = await shown();
+  assert.deepEqual(routine, [
+    ...['League details', 'Calendar', 'Rules', 'Public pages', 'Import and export'],
+    ...['Start next season', 'End season', 'Download data', 'Delete league']
+  ]);
+  await page.getByRole('searchbox').fill('slack');
+  await page.getByRole('link', { name: /^Webhooks/u }).waitFor();
+  await page.getByRole('searchbox').fill('');
+  await tap(page, 'Advanced');
+  // The league's own secretary cannot create another league, and so is not offered New league.
+  assert.deepEqual((await shown()).slice(routine.length), [
+    ...['Divisions', 'Add another league', 'Age limits', 'Suspension rules', 'Webhooks'],
+    ...['Match reports, cards and referees', 'Squad sizes, transfer windows and privacy', 'Merge a duplicate team'],
+    ...['End one division early', 'Remove a season', 'Data retention']
+  ]);
+
+  await secretary.api('PATCH', '/v1/leagues/octet/seasons/2025-26/desk', { rules: { cards: true } });
+  await secretary.api('PATCH', '/v1/leagues/octet/rules', { squad_max: 25 });
+  await page.reload();
+  assert.deepEqual(
+    (await shown()).filter(x => !routine.includes(x)),
+    ['Suspension rules', 'Match reports, cards and referees', 'Squad sizes, transfer windows and privacy']
+  );
 });

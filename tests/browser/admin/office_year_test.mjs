@@ -263,7 +263,9 @@ test('a result is taken back, and matches are awarded, broken off and corrected'
   const [wrong, absent, foggy] = drawn.slice(8);
   await fromMenu(wrong, 'Remove result');
   await match(wrong, x => !x.score);
-  await fromMenu(wrong, 'Abandon');
+  await rowOf(wrong).locator('.more-button').click();
+  await rowOf(wrong).getByText('More actions').click();
+  await tap('Abandon', rowOf(wrong));
   await tap('Abandon match');
   await tap('Cancel');
   await match(wrong, x => x.state === 'ABANDONED');
@@ -368,7 +370,7 @@ test('the rules are changed, and what was decided stays', async () => {
 
 test('every form opens, and fits a phone with text of 200 %', async () => {
   await go('settings');
-  await page.waitForSelector('a.row[href*="/do/"]');
+  await page.waitForSelector('a.row[href*="/do/"]', { state: 'attached' });
   const forms = await page
     .locator('a.row[href*="/do/"]')
     .evaluateAll(all => all.map(x => 'do/' + x.href.split('/do/')[1]));

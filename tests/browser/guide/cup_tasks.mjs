@@ -450,8 +450,8 @@ describe('cups', () => {
       squads.filter(x => /^(Red Lion|Yew) \(/u.test(x)),
       ['Red Lion (Premier Division)', 'Yew (Summer Sixes)']
     );
-    await open(page, 'Settings');
-    await page.getByLabel('Competition').selectOption({ label: 'Senior Cup' });
+    await open(page, 'Settings', 'Advanced');
+    await page.getByLabel('Competition').first().selectOption({ label: 'Senior Cup' });
     assert.deepEqual(await page.locator('a.row[href*="/do/"] strong').allInnerTexts(), [
       'Match reports, cards and referees',
       'Squad sizes, transfer windows and privacy'

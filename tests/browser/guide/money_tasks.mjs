@@ -51,7 +51,7 @@ test('the tariff is set, and the summary and sponsors are found', async () => {
   await read(page, 'Pitch hire', 'Download spreadsheet');
   await press(page, 'Set-up', 'Set up sponsors');
   await read(page, 'Sponsors', 'Add sponsor');
-  await open(page, 'Settings', 'League details');
+  await open(page, 'Settings', 'League details', 'Advanced');
   await read(page, 'Players are paid wages');
   await fill(page, { 'Clubs transfer players': true });
   await Promise.all([page.waitForResponse(x => x.request().method() === 'PATCH'), press(page, 'Save')]);

@@ -33,7 +33,9 @@ test('a result is removed, entered and corrected, also without a signal', async 
   const match = (await matches()).findLast(x => x.score?.home > 0 && x.league === 'millbrook.1');
   const page = await thisWeek();
   await tap(page, `Actions for ${match.title}`);
-  await read(page, 'Scorers', 'Walkover', 'Abandon');
+  await read(page, 'Scorers', 'Walkover');
+  await press(page, 'More actions');
+  await read(page, 'Abandon', 'Void');
   await press(page, 'Remove result');
   await stored(match, x => !x.score);
   await homeBox(page, match).tap();

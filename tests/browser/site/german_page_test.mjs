@@ -95,8 +95,12 @@ test('an error shows a name that arrives after it', async () => {
   let release;
   const released = new Promise(done => (release = done));
   await page.route(/\/v1\/leagues\?/u, route => released.then(() => route.continue()));
-  await page.goto(`${demo.base}/league/millbrook.2/1999-00/table`);
-  await sees(page, 'has no season 1999-00');
+  const refusal = await (await fetch(`${demo.base}/v1/leagues/millbrook.2/seasons/1999-00/table`)).json();
+  await page.route(`**/millbrook.2/seasons/${season}/*`, route =>
+    route.request().url().endsWith('/table') ? route.abort() : route.fulfill({ status: 404, json: refusal })
+  );
+  await page.goto(`${demo.base}/league/millbrook.2/${season}/scorers`);
+  await sees(page, /millbrook\.2\W* has no season 1999-00/u);
   release();
   await sees(page, 'The division Division One has no season 1999-00.');
   await demo.browser.release(page);

@@ -71,7 +71,7 @@ test('without JavaScript, links lead from the start to the table, a team and a m
     'Ash Park · 1 Mill Lane'
   ]);
   await plain.getByRole('link', { name: 'Fixtures and results' }).click();
-  assert.deepEqual(await lines('.match'), ['Ash 2–1 Bay Ash Park', 'Cove v Dale away walkover']);
+  assert.deepEqual(await lines('.match'), ['Ash 2–1 Bay Ash Park', 'Cove A/W Dale away walkover']);
   await plain.getByRole('link', { name: 'All matches' }).click();
   assert.equal((await lines('.match')).length, 12);
   await plain.goto(`${front.base}/league/town.101`);
@@ -109,6 +109,33 @@ test('link previews tell results from walkovers and postponements', async () => 
   assert.match((await headOf('/league/town.101')).description, /^Winners: Elm · Ash 0–3 Elm/u);
   const german = await textOf(`${premier}/match/1`, { 'accept-language': 'fr, de-AT;q=0.8, en;q=0.5' });
   assert.match(german, /<html lang="de">.*<title>Ash 2:1 Bay</su);
+});
+
+test('a walkover is never shown as 0–0, unlike a match that was awarded with goals', async () => {
+  const second = `/league/town.2/${year}`;
+  const scores = [{ award: 'TO_HOME' }, { award: 'TO_NOBODY' }, { award: 'TO_AWAY', away: 3 }];
+  for (const [i, score] of scores.entries()) await town.send('POST', `${town.at(2)}/results`, { number: i + 1, score });
+  assert.equal((await headOf(`${second}/match/2`)).title, 'Glen v Holt: a defeat for both teams');
+  const page = await browser.open({ viewport: sizes.phone });
+  for (const [path, selector, expected] of [
+    ['match/1', '.big-score', ['H/W']],
+    ['match/3', '.big-score', ['0–3']],
+    ['table', '.played .score', ['0–3', 'L/L', 'H/W']],
+    ['fixtures?all=1', '.played .score', ['H/W', 'L/L', '0–3']],
+    ['team/fir', '.own-score strong', ['H/W']]
+  ]) {
+    await page.goto(`${front.base}${second}/${path}`);
+    await page.locator(selector).first().waitFor();
+    assert.deepEqual(await page.locator(selector).allTextContents(), expected, path);
+    assert.equal(await page.getByRole('img', { name: 'Home walkover' }).count() > 0, expected.includes('H/W'), path);
+  }
+  await page.context().close();
+});
+
+test('a fixture list can be limited to its nearest matches', async () => {
+  const numbers = async query => (await town.get(`${town.at(2)}/fixtures${query}`)).fixtures.map(x => x.number);
+  assert.deepEqual(await numbers('?nearest=2'), [2, 3, 4, 5]);
+  assert.equal((await numbers('')).length, 12);
 });
 
 test('a match has structured data, with its kick-off as an instant', async () => {
@@ -236,22 +263,30 @@ test("a crawler that may not use the API keeps the server's HTML, which is acces
   await page.context().close();
 });
 
-test("a visitor's first view, with all of its data, is under 50 kB", async t => {
+test("a visitor's first view, with all of its data, is under 50 kB in English and in German", async t => {
   const large = new RealFront('first-view');
   try {
     await large.run('', 'season', 'replay', `${process.env.TOUCHLINE_SOURCE_DIR}/data/2022-23/en.1.json`);
     await large.start('--public-reads');
-    for (const path of ['/league/english-premier-league/2022-23/table', '/']) {
-      const page = await browser.open({ viewport: sizes.phone });
+    const table = '/league/english-premier-league/2022-23/table';
+    const views = [table, '/'].flatMap(path => [
+      [path, 'en-GB', 'Latest results'],
+      [path, 'de-DE', 'Letzte Ergebnisse']
+    ]);
+    for (const [path, locale, heading] of views) {
+      const page = await browser.open({ viewport: sizes.phone, locale });
       await page.goto(large.base + path);
-      await page.locator('.match').first().waitFor();
+      await page.getByRole('region', { name: heading }).locator('.match').first().waitFor();
       if (path !== '/') await page.locator('.mark.W').first().waitFor({ state: 'attached' });
       const sent = await page.evaluate(() =>
         performance.getEntries().flatMap(x => (x.encodedBodySize ? [[x.name, x.encodedBodySize]] : []))
       );
       const bytes = sent.reduce((sum, x) => sum + x[1], 0);
-      t.diagnostic(`${path}: ${bytes} bytes`);
+      t.diagnostic(`${path} in ${locale}: ${bytes} bytes`);
       assert.ok(bytes > 10000 && bytes < 50000, `${path}: ${bytes} bytes\n${sent.join('\n')}`);
+      // The texts of the other pages follow when one of them is opened.
+      await page.locator('.match a').first().click();
+      await page.getByRole('region', { name: locale === 'de-DE' ? 'Weitere Begegnungen in dieser Saison' : 'Other meetings this season' }).waitFor();
       await page.context().close();
     }
   } finally {

@@ -142,5 +142,11 @@ export async function enter(page, values) {
   }
 }
 
+/** Opens a folded section, unless it is open already. */
+export async function unfold(within, name) {
+  const summary = within.locator('summary', { hasText: name }).first();
+  if (!(await summary.evaluate(x => x.parentElement.open))) await summary.click();
+}
+
 export const sees = (page, text) =>
   page.locator('main').getByText(text).locator('visible=true').first().waitFor();

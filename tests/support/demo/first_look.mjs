@@ -53,9 +53,10 @@ test('the secretary has the menu that the guide describes, and work to do', asyn
   await read(page, 'Issue a fine', 'Merge two teams');
   await picture(page, 'discipline');
   await open(page, 'This week');
+  await press(page, '4 items need attention');
   await read(page, 'Needs attention', 'Approve');
   await sees(page, /reported 2–1/u);
-  await picture(page, 'needs-attention');
+  await picture(page, 'needs-attention', page.locator('.tasks'));
   await picture(page, 'results', page.locator('.week-bar'));
 });
 

@@ -85,7 +85,15 @@ export async function open(page, entry, ...labels) {
   const isUnderMore = underMore.includes(entry);
   await press(page.locator('nav.bottom'), isUnderMore ? 'More' : entry);
   if (isUnderMore) await press(page.locator('main'), entry);
+  if (entry === 'Settings' && labels.length > 0) await unfoldSetting(page, labels[0]);
   await press(page, ...labels);
+}
+
+/** A setting is under Advanced until the league uses it. */
+async function unfoldSetting(page, label) {
+  const link = page.locator('main').getByText(patternOf(label)).first();
+  await link.waitFor({ state: 'attached' });
+  if (!(await link.isVisible())) await press(page, 'Advanced');
 }
 
 /** The innermost list item or card that has this text. */

@@ -26,7 +26,10 @@ const jobs = {
     drawing: ['M9 5a3.5 3.5 0 1 0 .01 0', 'M3 20c0-4 2.5-6 6-6s6 2 6 6', 'M17 8v6', 'M14 11h6']
   },
   notices: { room: 'wide-only', drawing: ['M4 5h16v11H10l-4 4v-4H4z', 'M8 9h8', 'M8 12h5'] },
-  discipline: { room: 'wide-only', drawing: ['M7 3h10v18H7z'] },
+  discipline: {
+    room: 'wide-only',
+    drawing: ['M3 11h18v4h-7.5a5.5 5.5 0 1 1-5.5-4', 'M8 16.5h.01', 'M13 7V4', 'M8.5 7.5L7 5', 'M17.5 7.5L19 5']
+  },
   money: { room: 'wide-only', drawing: ['M3 7h18v10H3z', 'M12 10a2 2 0 1 0 .01 0'] },
   settings: { room: 'wide-only', drawing: ['M4 7h16', 'M4 17h16', 'M9 4v6', 'M15 14v6'] },
   history: { room: 'wide-only', drawing: ['M4 12a8 8 0 1 0 3-6.2', 'M4 4v4h4', 'M12 8v5l3 2'] },

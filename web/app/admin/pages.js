@@ -1,5 +1,6 @@
 // The administrators' pages. They are loaded together, when the first of them is opened.
 import { el } from '../../components/elements.js';
+import { administers } from '../../signed_in/committee.js';
 import { SignedInPage } from '../../signed_in/signed_in_page.js';
 import { AppointmentsPage } from '../../referees/appointments_page.js';
 import { CalendarPage } from '../../calendar/calendar_page.js';
@@ -14,6 +15,7 @@ import { LeaguesPage } from '../../quotas/leagues_page.js';
 import { MoneyPage } from '../../money/money_page.js';
 import { MorePage } from './more_page.js';
 import { needsDivision } from './needs_division.js';
+import { needsSeason } from '../no_season_page.js';
 import { NewTournamentPage } from '../../cups/admin/tournament_start.js';
 import { NoticesPage } from '../../notices/admin/notice_board.js';
 import { PeoplePage } from '../../people/people_page.js';
@@ -36,9 +38,14 @@ export { NoticeBoard } from '../../notices/admin/notice_board.js';
 /** A page about all divisions, which in a large league shows only some. */
 const ofAll = page => properties => [el(PartNotice, properties), el(page, properties)];
 
+const weekNotices = [RetentionBanner, WaitingApplications, StoppedWebhooks];
+
+const WeekWithNotices = ({ where }) =>
+  el(WeekPage, { where, notices: administers(where) && weekNotices.map(x => el(x, { where })) });
+
 /** By the name in the address after division and season; app.js lists the same names. */
 const pages = {
-  weekend: ofAll(WeekPage),
+  weekend: ofAll(WeekWithNotices),
   appointments: ofAll(AppointmentsPage),
   schedule: ofAll(SchedulePage),
   teams: ofAll(TeamsPage),
@@ -54,7 +61,7 @@ const pages = {
   office: MorePage,
   calendar: CalendarPage,
   rollover: needsDivision(RolloverPage),
-  rules: RulesPage,
+  rules: needsSeason(RulesPage),
   join: needsDivision(JoinPage),
   site: SitePage
 };
@@ -62,13 +69,7 @@ const pages = {
 /** Addresses of earlier releases. */
 const formerNames = { accounts: 'people', mend: 'schedule' };
 
-const Banners = properties => [
-  el(DeletionBanner, properties),
-  el(RetentionBanner, properties),
-  el(RemovedSeason, properties),
-  properties.where.page === 'weekend' && el(WaitingApplications, properties),
-  properties.where.page === 'weekend' && el(StoppedWebhooks, properties)
-];
+const Banners = properties => [el(DeletionBanner, properties), el(RemovedSeason, properties)];
 
 /** The pages that belong to no league. */
 const serverPage = where =>
