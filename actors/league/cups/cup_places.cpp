@@ -39,17 +39,26 @@ size_t free_places_of(const CupFormat& format) {
   return format.places() - std::min(format.places(), entrants_in(format));
 }
 
-team_refs teams_after_update(const CupFormat& format, const team_refs& entered,
+team_refs teams_after_update(const CupFormat& format, const team_refs& listed,
                              const CupUpdate& update) {
   team_refs teams;
   for (const auto& round : format.rounds())
     for (const auto& key : round.entrants())
-      if (const auto at = std::ranges::find(entered, key, &TeamRef::team);
-          at != entered.end() && !std::ranges::contains(update.remove_teams(), key))
+      if (const auto at = std::ranges::find(listed, key, &TeamRef::team);
+          at != listed.end() && !std::ranges::contains(update.remove_teams(), key))
         *teams.Add() = *at;
-  for (const auto& x : update.add_teams())
-    if (!index_of_team(teams, x.team()))
-      *teams.Add() = x;
+  const auto position = [&listed](const TeamRef& x) {
+    return std::ranges::find(listed, x.team(), &TeamRef::team) - listed.begin();
+  };
+  for (const auto& x : update.add_teams()) {
+    if (index_of_team(teams, x.team()))
+      continue;
+    *teams.Add() = x;
+    const auto own = position(x);
+    const auto next = std::find_if(teams.begin(), teams.end() - 1,
+                                   [&](const TeamRef& y) { return position(y) > own; });
+    std::rotate(next, teams.end() - 1, teams.end());
+  }
   return teams;
 }
 

@@ -293,7 +293,7 @@ decided<event> fixture_manager::decide(const state& now, const CupUpdate& messag
   const auto& stored = now.cup().format();
   auto teams = message.teams().empty() ? entered_teams(parts_of_cup(now)) : message.teams();
   if (is_relative)
-    teams = teams_after_update(stored, teams, message);
+    teams = teams_after_update(stored, now.teams(), message);
   auto format = message.has_format() ? given_format(now, message.format(), head) : stored;
   if (is_relative && !message.has_format())
     format.set_places(places_after_update(stored, message));
