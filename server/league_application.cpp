@@ -1,6 +1,8 @@
 #include "server/league_application.hpp"
 
 #include "actors/league/club_manager/club_manager.hpp"
+#include "actors/league/decisions/decision_register.hpp"
+#include "actors/league/decisions/decision_workflow.hpp"
 #include "actors/league/entries/entry_register.hpp"
 #include "actors/league/entries/entry_workflow.hpp"
 #include "actors/league/fixture_manager/stored_fixture_manager.hpp"
@@ -80,6 +82,8 @@ application league_application() {
   app.entity<actors::league_hosting>();
   app.entity<actors::entry_register>();
   app.workflow<actors::run_entry>("entry", {.expire_after = std::chrono::seconds{0}});
+  app.entity<actors::decision_register>();
+  app.workflow<actors::run_team_decision>({.expire_after = actors::finished_decision_lifetime});
   app.entity<actors::sign_up_register>();
   app.workflow<actors::run_sign_up>("sign-up", {.expire_after = actors::finished_sign_up_lifetime});
 

@@ -50,6 +50,16 @@ void apply_team_move(const DivisionEvent& event, FixtureManagerState& state) {
   state.set_changes(state.changes() + 1);
 }
 
+void apply_agreement(const AgreedChange& change, FixtureManagerState& state) {
+  auto& agreed = *state.mutable_division()->mutable_agreed();
+  if (const auto at = std::ranges::find(agreed, change.team(), &AgreedChange::team);
+      at != agreed.end())
+    agreed.erase(at);
+  if ((change.leaves() || !change.name().empty())
+      && std::ranges::contains(state.teams(), change.team(), &TeamRef::team))
+    *agreed.Add() = change;
+}
+
 } // namespace
 
 DivisionTerms present_terms(const FixtureManagerState& state) {
@@ -134,6 +144,8 @@ void apply_division(const DivisionEvent& event, FixtureManagerState& state) {
         return state.mutable_division()->clear_shared_play_off();
       *state.mutable_division()->mutable_shared_play_off() = event.shared_play_off();
       return;
+    case DivisionEvent::kAgreed:
+      return apply_agreement(event.agreed(), state);
     case DivisionEvent::EVENT_NOT_SET:
       return;
   }

@@ -12,6 +12,7 @@
 #include "messages/league/competitions/rollover_undo.hpp"
 #include "messages/league/competitions/seasons.hpp"
 #include "messages/league/competitions/tables.hpp"
+#include "messages/league/decisions/decision_steps.hpp"
 #include "messages/league/matches/calendars.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/matches/match_desk.hpp"
@@ -35,7 +36,7 @@ struct fixture_manager {
     SponsorDistribute, InfoTeamUpdated, ImportRecord, ImportList, DeskFollow, ResultSettle,
     ScorersSettle, FairPlayUpdate, SeasonSurvey, SeasonPlaces, SeasonConfigure, SeasonHold,
     SeasonRelease, SeasonUndoStep, SeasonCheck, SeasonMoveTeam, CupCreate, CupGet, CupUpdate,
-    CupRoundUpdate, CupDraw, CupCancelDraw, PushWatch>;
+    CupRoundUpdate, CupDraw, CupCancelDraw, PushWatch, WithdrawalGet, TeamReinstate, SeasonAgree>;
   using calls = message_list<SponsorSettle, DeskUndoStep, TeamSurvey, LeagueTableCheck>;
 
   /// Makes the season's fixture list, or takes the one that is given, and publishes
@@ -90,6 +91,11 @@ struct fixture_manager {
   /// results stand and its other matches are awarded to the opponents, without goals. When the
   /// message does not say which, the rules of the season do.
   static decided<event> decide(const state&, const TeamWithdraw&, const header&);
+
+  /// The steps of a team decision and its undo (ADR 145).
+  static decided<event> decide(const state&, const WithdrawalGet&, const header&);
+  static decided<event> decide(const state&, const TeamReinstate&, const header&);
+  static decided<event> decide(const state&, const SeasonAgree&, const header&);
 
   /// Ends the league matches: what is open is not played any more. The play-offs follow as ever.
   /// Without a result the season is complete at once: nobody is champion, moves or is paid.

@@ -203,6 +203,7 @@ DivisionOutcome division_outcome(const state& now, const std::string& league,
   add_outcome_teams(now, outcome);
   if (now.rules().ending() != WITHOUT_RESULT)
     add_ranking(now, end, outcome);
+  *outcome.mutable_agreed() = now.division().agreed();
   outcome.set_complete(now.completed());
   outcome.set_missing_results(now.needed() - std::min(now.needed(), now.results()));
   outcome.set_next_season(now.next_season());

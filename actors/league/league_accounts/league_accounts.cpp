@@ -208,6 +208,43 @@ decided<event> league_accounts::decide(const state& now, const InfoClubTeams& me
   return with_mail(now, message.account(), std::move(result));
 }
 
+decided<event> league_accounts::decide(const state& now, const OfficialReassign& message,
+                                       const header&) {
+  const auto& change = message.change();
+  const auto& team = change.team();
+  decision<event> result;
+  auto rights = now.rights();
+  auto& teams = *rights.mutable_teams();
+  auto undo = change;
+  undo.clear_kind();
+  const auto kind = rights.role() == TEAM_OWNER ? change.kind() : OfficialChange::NO_CHANGE;
+  if (kind == OfficialChange::ADD_TEAM && !now.team_left() && !is_owner(now, team)
+      && !check_team_id(team) && teams.size() < max_account_subjects) {
+    *teams.Add() = team;
+    result.record(changed(rights));
+    undo.set_kind(OfficialChange::REMOVE_TEAM);
+  } else if (kind == OfficialChange::REMOVE_TEAM && !now.team_left() && is_owner(now, team)
+             && teams.size() > 1) {
+    teams.erase(std::ranges::find(teams, team));
+    result.record(changed(rights));
+    undo.set_kind(OfficialChange::ADD_TEAM);
+  } else if (kind == OfficialChange::END_ACCESS && !now.team_left()) {
+    result.record(moved_to({}));
+    undo.set_kind(OfficialChange::RESTORE_ACCESS);
+    undo.set_league(now.league());
+  } else if (kind == OfficialChange::RESTORE_ACCESS && now.team_left()) {
+    // Only a division or a change of teams ends a lock-out.
+    teams.Clear();
+    if (change.league().empty())
+      result.record(changed(rights)).record(changed(now.rights()));
+    else
+      result.record(moved_to(change.league()));
+    undo.set_kind(OfficialChange::END_ACCESS);
+  }
+  result.answer_with(undo);
+  return with_mail(now, message.account(), std::move(result));
+}
+
 decided<event> league_accounts::decide(const state& now, const InfoPlayerTransferredIn& message,
                                        const header&) {
   return tell_of_transfer(now, message, "in", "from");

@@ -9,6 +9,7 @@
 #include "messages/league/administration/sign_up.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/clubs/transfers.hpp"
+#include "messages/league/decisions/decision_steps.hpp"
 #include "messages/league/matches/match_contacts.hpp"
 #include "messages/league/privacy/link_accounts.hpp"
 
@@ -24,7 +25,7 @@ struct league_accounts : identity {
     AccountActivate, AccountSetPassword, AccountSetMail, AccountLosePassword, AccountChallenge,
     AccountGet, TokenIssue, TokenRevoke, TokenCheck, InfoTeamCarried, InfoClubTeams, AccountDelete,
     EntityDelete, WebhookPaused, AccountAddFactor, AccountRemoveFactor, AccountResetFactor,
-    AccountSignUp, AccountForgetMail, AccountConfirm, PhoneShare, PhoneGet>;
+    AccountSignUp, AccountForgetMail, AccountConfirm, PhoneShare, PhoneGet, OfficialReassign>;
 
   using identity::decide;
 
@@ -46,6 +47,9 @@ struct league_accounts : identity {
   /// A club's official acts for exactly the club's teams, and cannot sign in while it has none.
   /// Ignored by an account of another league or role.
   static decided<event> decide(const state&, const InfoClubTeams&, const header&);
+
+  /// Changes nothing in an account of another role, or one that is already as it should be.
+  static decided<event> decide(const state&, const OfficialReassign&, const header&);
 
   /// Tells the owner.
   static decided<event> decide(const state&, const InfoPlayerTransferredIn&, const header&);

@@ -22,6 +22,8 @@ struct next_team {
   const Placement* placement = nullptr;
   /// Null when it has none, or the league does not separate a club's teams.
   const Club* club = nullptr;
+  /// Null unless a team decision has settled its next season. A placement comes first.
+  const AgreedChange* agreed = nullptr;
   /// It withdrew or was expelled.
   bool has_withdrawn = false;
   /// Orders the teams that move in the same way from the same division.

@@ -78,6 +78,9 @@ void add_listed_teams(rollover_draft& draft, size_t division) {
     const auto& table = outcome.ranking();
     if (const auto at = std::ranges::find(table, x.team()); at != table.end())
       team.planned.set_position(static_cast<uint32_t>(at - table.begin()) + 1);
+    if (const auto at = std::ranges::find(outcome.agreed(), x.team(), &AgreedChange::team);
+        at != outcome.agreed().end())
+      team.agreed = &*at;
     team.has_withdrawn = std::ranges::count(outcome.summary().left(), x.team()) > 0
                          || std::ranges::count(outcome.withdrawn(), x.team()) > 0;
     if (team.has_withdrawn) {
@@ -202,6 +205,16 @@ std::optional<refusal> add_placement(rollover_draft& draft, const Placement& pla
   team->to = *to;
   team->planned.set_move(!team->to ? LEAVES : team->to == team->from ? STAYS : MOVED);
   return std::nullopt;
+}
+
+/// Such a team leaves as if the secretary had placed it, so the final table stands.
+void add_agreed_departures(rollover_draft& draft) {
+  for (auto& team : draft.teams)
+    if (team.agreed && team.agreed->leaves() && !team.placement) {
+      team.placement = &Placement::default_instance();
+      team.to.reset();
+      team.planned.set_move(LEAVES);
+    }
 }
 
 void sort_teams(rollover_draft& draft) {
@@ -442,6 +455,7 @@ tl::expected<RolloverPlan, refusal> plan_rollover(const rollover_input& input) {
   for (const auto& placement : input.request.placements())
     if (auto wrong = add_placement(draft, placement))
       return tl::unexpected{*wrong};
+  add_agreed_departures(draft);
   for (size_t i = 0; i < input.divisions.size(); ++i)
     check_season_is_over(draft, i);
   move_by_tables(draft);

@@ -53,7 +53,9 @@ private:
   }
 
   static const std::string& chosen_name(const next_team& team) {
-    return (team.placement ? *team.placement : Placement::default_instance()).name();
+    if (team.placement && !team.placement->name().empty())
+      return team.placement->name();
+    return (team.agreed ? *team.agreed : AgreedChange::default_instance()).name();
   }
 
   std::string free_key(const std::string& wanted, const std::string& name) {
