@@ -1,6 +1,6 @@
 # server/: the league's program, with a folder for each feature. league_application.cpp and program/ assemble it. Each folder may
 # include only those before it here, and layers_test lists the features that do. So may each folder of shared/.
-set(layers shared quotas accounts mail money alerts deletion sign_up entries seasons history league_data imports forecasts exports simulation site people retention push demo program)
+set(layers shared quotas accounts mail money alerts deletion sign_up entries seasons decisions history league_data imports forecasts exports simulation site people retention push demo program)
 set(shared_layers settings formats structure reads effects email gateway terminal)
 
 # The league's part of web/. nodes/front embeds the rest.
@@ -34,6 +34,7 @@ touchline_batch(cold history/minute_command seasons/cup_family seasons/league_fa
   demo shared/settings)
 touchline_batch(cold shared/effects mail deletion retention sign_up program/league_effects)
 touchline_batch(cold entries)
+touchline_batch(cold decisions)
 touchline_batch(cold push)
 touchline_batch(warm shared/formats shared/structure shared/reads shared/email shared/terminal quotas people/people_view)
 touchline_batch(warm seasons seasons/schedules)

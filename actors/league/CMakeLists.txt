@@ -10,6 +10,7 @@ touchline_batch(warm ${others})
 touchline_protos(context_protos ${protos})
 target_link_libraries(touchline_context_protos PUBLIC touchline_league_protos)
 
+touchline_batch(cold decisions)
 touchline_batch(hot . compatibility cups)
 touchline_batch(hot fixture_manager/fixture_manager fixture_manager/desk_news fixture_manager/fair_play fixture_manager/meetings
   fixture_manager/results fixture_manager/season_course fixture_manager/season_room fixture_manager/stored_fixture_manager)

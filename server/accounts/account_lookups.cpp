@@ -44,6 +44,18 @@ tl::expected<std::vector<std::vector<std::string>>, refusal> find_accounts_by_em
     .map([&out] { return std::move(out); });
 }
 
+tl::expected<std::vector<AccountDetails>, refusal> find_club_officials(view_reader& views,
+                                                                       const std::string& pyramid) {
+  std::vector<AccountDetails> out;
+  const auto note = [&out](const AccountDetails& x) {
+    if (x.role() == TEAM_OWNER && !x.suspended() && (x.active() || x.invitation() != 0))
+      out.push_back(x);
+    return true;
+  };
+  return views.each(nodes::account_view, {.prefix = pyramid + '/', .limit = max_page_rows}, note)
+    .map([&out] { return std::move(out); });
+}
+
 tl::expected<bool, refusal> has_active_operator(view_reader& views) {
   bool is_found = false;
   const auto check = [&is_found](const AccountDetails& x) {

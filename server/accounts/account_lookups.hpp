@@ -17,6 +17,10 @@ namespace touchline::server {
 tl::expected<std::vector<std::vector<std::string>>, refusal> find_accounts_by_email(
   view_reader& views, const std::string& pyramid, const std::vector<std::string>& addresses);
 
+/// A league's club officials who can sign in or have been invited.
+tl::expected<std::vector<AccountDetails>, refusal> find_club_officials(view_reader& views,
+                                                                       const std::string& pyramid);
+
 /// Whether the server has an operator who can sign in.
 tl::expected<bool, refusal> has_active_operator(view_reader& views);
 

@@ -1,6 +1,7 @@
 #include "server/history/history_log.hpp"
 
 #include "nodes/records/stream_ends.hpp"
+#include "server/history/decision_entries.hpp"
 
 #include <algorithm>
 
@@ -159,8 +160,10 @@ storage::result<history_page> history_log::finish() {
 
 storage::result<history_page> history_reader::read(const history_query& query) {
   history_log log{*this, query};
-  for (const auto& tenant : query.tenants)
+  for (const auto& tenant : query.tenants) {
     include_tenant_history(log, tenant);
+    include_decision_history(log, tenant);
+  }
   for (const auto& division : query.desks_of)
     include_desk_history(log, division);
   for (const auto& division : query.seasons_of)

@@ -12,6 +12,10 @@
 #include <unordered_map>
 #include <vector>
 
+namespace touchline::actors {
+class FixtureManagerState;
+} // namespace touchline::actors
+
 namespace touchline::server {
 
 /// After a failure of the store all streams appear empty, and `finish` returns the failure.
@@ -110,6 +114,11 @@ std::vector<schedule_part> schedule_parts_of(history_log& log, uint32_t change, 
 
 /// Whether a match of a division's season has a result.
 bool has_results(history_log& log, const std::string& division, const std::string& season);
+
+/// A competition's season as it is now.
+std::shared_ptr<const actors::FixtureManagerState> season_state_of(history_log& log,
+                                                                   const std::string& competition,
+                                                                   const std::string& season);
 
 /// Whether somebody has created or changed a competition's season since the entry with this id.
 bool was_changed_after(history_log& log, const std::string& competition, const std::string& season,

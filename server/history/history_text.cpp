@@ -20,6 +20,7 @@
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "server/history/cup_entries.hpp"
+#include "server/history/decision_entries.hpp"
 #include "server/history/field_changes.hpp"
 #include "server/history/notice_entries.hpp"
 #include "server/history/people_entries.hpp"
@@ -484,6 +485,8 @@ void add_rollover_moves(const RolloverPlan& plan, HistoryEntry& out) {
 }
 
 void add_fact_details(const history_fact& fact, HistoryEntry& out) {
+  if (fact.kind == HistoryEntry::TEAM_DECISION)
+    return;
   if (fact.kind == HistoryEntry::RULES_CHANGED || fact.kind == HistoryEntry::CUP_CHANGED
       || fact.kind == HistoryEntry::CUP_ROUND_CHANGED
       || (fact.kind >= HistoryEntry::TEAM && fact.kind != HistoryEntry::SUSPENSION
@@ -588,6 +591,8 @@ phrase change_sentence(const history_fact& fact, const League& league) {
     case HistoryEntry::PERSON_MERGED:
     case HistoryEntry::PEOPLE_DISTINGUISHED:
       return people_sentence(fact);
+    case HistoryEntry::TEAM_DECISION:
+      return team_decision_text(fact);
     case HistoryEntry::HIDDEN_PERSON: {
       const phrase_parameter name{"name", history_as<HiddenPerson>(value).name()};
       if (fact.after)

@@ -6,6 +6,7 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "server/history/cup_entries.hpp"
+#include "server/history/decision_entries.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -104,7 +105,9 @@ std::string minute_text(const history_entry& entry, const history_fact& fact) {
     case HistoryEntry::ADJUSTMENT_REMOVED:
     case HistoryEntry::WITHDRAWAL_CANCELLED:
       // decision.undo has a fact of its own for this.
-      return entry.cause.message() == number_of<SeasonRestore> ? "A decision was undone." : "";
+      return entry.cause.message() == number_of<SeasonRestore> || is_decision_step(entry.cause)
+               ? "A decision was undone."
+               : "";
     case HistoryEntry::DECISION_UNDONE:
       return "A decision was undone.";
     case HistoryEntry::TEAM_ENTERED:

@@ -10,6 +10,7 @@
 #include "messages/runtime/seen_revision.hpp"
 #include "server/history/change_stream.hpp"
 #include "server/history/cup_entries.hpp"
+#include "server/history/decision_entries.hpp"
 #include "server/history/history_log.hpp"
 #include "server/history/season_facts.hpp"
 #include "server/history/season_rulings.hpp"
@@ -64,7 +65,7 @@ bool has_fact(const history_entry& entry, HistoryEntry::Kind kind) {
 }
 
 bool is_undo_message(uint32_t number) {
-  return number == number_of<SeasonRestore> || number == number_of<DecisionUndo>;
+  return number == number_of<SeasonRestore> || number == number_of<DecisionUndo> || number == number_of<TeamReinstate>;
 }
 
 bool is_cancellation(HistoryEntry::Kind kind) {
@@ -161,12 +162,12 @@ public:
 
   bool was_changed_after(const std::string& id) const { return last_change_id_ > id; }
 
+  const actors::FixtureManagerState& season() const { return follower_.state(); }
+
 private:
   std::size_t state_bytes() const override {
     return season().SpaceUsedLong() + rulings_.log().bytes();
   }
-
-  const actors::FixtureManagerState& season() const { return follower_.state(); }
 
   std::optional<uint32_t> present_revision(uint32_t number) const {
     if (number < 1 || number > static_cast<uint32_t>(season().fixtures_size()))
@@ -205,7 +206,7 @@ private:
     track(entry, actors::ruling_in(events), has_new_rules);
     if (is_silent)
       return;
-    if (entry.cause.from().empty() || schedule)
+    if (entry.cause.from().empty() || schedule || is_decision_step(entry.cause))
       last_change_id_ = has_fact(entry, HistoryEntry::SEASON_REMOVED) ? "" : entry.id;
     auto group = group_of_entry(entry);
     group.is_listed = !schedule && is_worth_listing(entry);
@@ -511,6 +512,13 @@ void include_season_history(history_log& log, const std::string& division) {
 
 bool has_results(history_log& log, const std::string& division, const std::string& season) {
   return log.open<season_stream>("fixture-manager/" + division + '/' + season)->has_results();
+}
+
+std::shared_ptr<const actors::FixtureManagerState> season_state_of(history_log& log,
+                                                                   const std::string& competition,
+                                                                   const std::string& season) {
+  const auto stream = log.open<season_stream>("fixture-manager/" + competition + '/' + season);
+  return {stream, &stream->season()};
 }
 
 bool was_changed_after(history_log& log, const std::string& competition, const std::string& season,

@@ -10,6 +10,7 @@
 #include "nodes/front/api/gateway_extension.hpp"
 #include "server/accounts/account_routes.hpp"
 #include "server/accounts/reading_links.hpp"
+#include "server/decisions/decision_query.hpp"
 #include "server/entries/entry_routes.hpp"
 #include "server/history/queries/history_queries.hpp"
 #include "server/imports/requests/import_routes.hpp"
@@ -121,6 +122,7 @@ void add_routes(application& app) {
   server::add_own_account_queries(app);
   server::add_contact_query(app);
   server::add_entry_queries(app);
+  server::add_decision_query(app);
   server::add_push_query(app);
   server::add_search_query(app);
   server::add_usage_queries(app);

@@ -50,6 +50,9 @@ std::string_view example_of(std::string_view message) {
                              "amount.minor_units=6000 amount.currency=GBP"},
     example{"payment.record", "pyramid=sunday payments.0.team=ash "
                               "payments.0.amount.minor_units=12000 payments.0.amount.currency=GBP"},
+    example{"teamdecision.make", "pyramid=sunday plan.name=Ash plan.steps.0.entry.form=1 "
+                                 "plan.steps.0.entry.team=ash"},
+    example{"teamdecision.undo", "pyramid=sunday decision=1"},
     example{"renewal.answer", "league=sunday team=ash form=2 leaves=true"},
     example{"renewal.list", "pyramid=sunday"},
     example{"cup.forecast", "league=sunday.101 season=2026-27"},

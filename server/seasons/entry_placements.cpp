@@ -118,8 +118,7 @@ tl::expected<RolloverConfirm, refusal> with_entry_placements(entity_access& acce
   RolloverRequest request;
   request.set_pyramid(asked.pyramid());
   request.set_season(asked.season());
-  // The name does not affect the teams, and not every season has a default for it.
-  request.set_next_season(asked.season() == "next" ? "later" : "next");
+  request.set_next_season(any_next_season(asked.season()));
   add_earlier_placements(*entries, choices, request);
   // Departures come first, because they can change where the other teams go.
   for (const auto leaves : {true, false}) {

@@ -40,7 +40,7 @@ task<> take_steps_back(decision_run& w, step_terms terms) {
     const auto repeat = co_await run_decision_step(w, terms, step);
     if (!repeat)
       *outcome.add_inverse() = step;
-    else if (is_decision_step(*repeat))
+    else if (has_step_change(*repeat))
       *outcome.add_repeat() = *repeat;
   }
   std::ranges::reverse(*outcome.mutable_repeat());
@@ -61,7 +61,7 @@ task<> run_team_decision(decision_run& w, TeamDecisionRun run) {
       break;
     }
     outcome.set_done(outcome.done() + 1);
-    if (is_decision_step(*inverse))
+    if (has_step_change(*inverse))
       *outcome.add_inverse() = *inverse;
   }
   std::ranges::reverse(*outcome.mutable_inverse());

@@ -4,6 +4,8 @@
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/competitions/rollover_undo.hpp"
 #include "messages/league/decisions/decision_steps.hpp"
+#include "messages/league/entries/entry_cancellations.hpp"
+#include "messages/league/money/corrections.hpp"
 #include "messages/league/money/ledger_links.hpp"
 #include "messages/league/money/treasury.hpp"
 
@@ -126,7 +128,7 @@ task<step_result> run_registration(decision_run& w, DecisionStep step) {
   co_return result;
 }
 
-task<step_result> run_renaming(decision_run& w, const step_terms terms, DecisionStep step) {
+task<step_result> run_renaming(decision_run& w, const step_terms& terms, DecisionStep step) {
   const auto& renaming = step.renaming();
   const auto& name = step.undoes() ? renaming.earlier_name() : renaming.name();
   if (!renaming.club().empty()) {
@@ -142,7 +144,49 @@ task<step_result> run_renaming(decision_run& w, const step_terms terms, Decision
   return call_for_step(w, update, opposite_step(step));
 }
 
-task<step_result> run_balance(decision_run& w, const step_terms terms, DecisionStep step) {
+task<step_result> run_credit(decision_run& w, step_terms terms, DecisionStep step) {
+  const auto& credit = step.credit();
+  auto inverse = opposite_step(step);
+  if (step.undoes()) {
+    auto reversal = about_step_league<MoneyReverse>(terms);
+    reversal.set_entry(credit.credit_note());
+    const auto reversed = co_await w.call(reversal, no_timeout);
+    // The treasurer has reversed it, or its invoice, in the meantime.
+    if (!reversed && reversed.error().code != CONFLICT)
+      co_return tl::unexpected{reversed.error()};
+    co_return reversed ? inverse : DecisionStep{};
+  }
+  auto reduction = about_step_league<ChargeReduce>(terms);
+  reduction.set_entry(credit.entry());
+  reduction.set_team(credit.team());
+  *reduction.mutable_amount() = credit.amount();
+  reduction.set_reason(terms.reason);
+  const auto booked = co_await w.call(reduction, no_timeout);
+  if (!booked)
+    co_return tl::unexpected{booked.error()};
+  for (const auto& x : booked->entries())
+    if (x.applies_to() == credit.entry() && x.reverses() == 0
+        && x.kind() != MoneyEntry::CREDIT_MOVED)
+      inverse.mutable_credit()->set_credit_note(x.entry());
+  co_return inverse;
+}
+
+template <class Message>
+task<step_result> run_entry_step(decision_run& w, step_terms terms, DecisionStep step) {
+  auto command = about_step_league<Message>(terms);
+  command.set_form(step.entry().form());
+  command.set_team(step.entry().team());
+  command.set_reason(terms.reason);
+  const auto reply = co_await w.call(command, no_timeout);
+  // The form may have been removed since.
+  if (!reply && step.undoes() && reply.error().code == NOT_FOUND)
+    co_return DecisionStep{};
+  if (!reply)
+    co_return tl::unexpected{reply.error()};
+  co_return opposite_step(step);
+}
+
+task<step_result> run_balance(decision_run& w, const step_terms& terms, DecisionStep step) {
   auto merge = about_step_league<MoneyMerge>(terms);
   merge.set_duplicate(step.balance().team());
   if (!step.undoes())
@@ -150,7 +194,7 @@ task<step_result> run_balance(decision_run& w, const step_terms terms, DecisionS
   return call_for_step(w, merge, opposite_step(step));
 }
 
-task<step_result> run_club_move(decision_run& w, const step_terms terms, DecisionStep step) {
+task<step_result> run_club_move(decision_run& w, const step_terms& terms, DecisionStep step) {
   const auto& move = step.club_move();
   auto update = about_step_league<ClubUpdate>(terms);
   if (step.undoes() && move.from_club().empty()) {
@@ -200,7 +244,7 @@ task<step_result> run_official(decision_run& w, DecisionStep step) {
   co_return inverse;
 }
 
-task<step_result> run_rollover_undo(decision_run& w, const step_terms terms, DecisionStep step) {
+task<step_result> run_rollover_undo(decision_run& w, const step_terms& terms, DecisionStep step) {
   auto undo = about_step_league<RolloverUndo>(terms);
   undo.set_season(step.rollover().season());
   undo.set_fingerprint(step.rollover().fingerprint());
@@ -249,17 +293,17 @@ std::optional<CupUpdate> cup_place_command(const Cup& cup, const DecisionStep& s
   const auto& place = step.cup_place();
   auto update = about_step_season<CupUpdate>(place);
   update.set_revision(cup.revision());
-  auto& teams = *update.mutable_teams() = cup.teams();
-  const auto at = std::ranges::find(teams, place.team(), &TeamRef::team);
-  if ((at == teams.end()) != step.undoes())
+  if (std::ranges::contains(cup.teams(), place.team(), &TeamRef::team) == step.undoes())
     return std::nullopt;
-  if (step.undoes()) {
-    const auto index = std::min(place.index(), static_cast<uint32_t>(teams.size()));
-    *teams.Add() = place.listed();
-    std::rotate(teams.begin() + index, teams.end() - 1, teams.end());
-  } else {
-    teams.erase(at);
+  if (!step.undoes()) {
+    update.add_remove_teams(place.team());
+    return update;
   }
+  // The order is that of the seeds.
+  auto& teams = *update.mutable_teams() = cup.teams();
+  const auto index = std::min(place.index(), static_cast<uint32_t>(teams.size()));
+  *teams.Add() = place.listed();
+  std::rotate(teams.begin() + index, teams.end() - 1, teams.end());
   return update;
 }
 
@@ -292,6 +336,12 @@ task<step_result> run_decision_step(decision_run& w, step_terms terms, DecisionS
       return run_registration(w, std::move(step));
     case DecisionStep::kRenaming:
       return run_renaming(w, terms, std::move(step));
+    case DecisionStep::kCredit:
+      return run_credit(w, std::move(terms), std::move(step));
+    case DecisionStep::kEntry:
+      if (step.undoes())
+        return run_entry_step<EntryReinstate>(w, terms, std::move(step));
+      return run_entry_step<EntryCancel>(w, terms, std::move(step));
     case DecisionStep::kBalance:
       return run_balance(w, terms, std::move(step));
     case DecisionStep::kClubMove:

@@ -25,7 +25,7 @@ inline step_terms terms_of_run(const TeamDecisionRun& run) {
 }
 
 /// False for the inverse of a step that changed nothing, or that cannot be taken back.
-inline bool is_decision_step(const DecisionStep& step) {
+inline bool has_step_change(const DecisionStep& step) {
   return step.change_case() != DecisionStep::CHANGE_NOT_SET;
 }
 

@@ -4,6 +4,9 @@
 #include "messages/league/matches/calendars.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/matches/match_desk.hpp"
+#include "messages/league/administration/undo.hpp"
+#include "messages/league/decisions/decision_steps.hpp"
+#include "server/history/decision_entries.hpp"
 #include "server/history/queries/history_queries.hpp"
 #include "server/history/queries/history_services.hpp"
 #include "touchline/http_problem.hpp"
@@ -15,14 +18,16 @@ namespace touchline::server {
 namespace {
 
 /// The number of the command that an entry is shown as; 0 for an entry that only follows from one.
-/// Three decisions reach a season through another entity: a result that clubs agreed on, a
-/// division's part of a schedule change, and the start of the next season.
+/// Some decisions reach a season through another entity: a result that clubs agreed on, a division's
+/// part of a schedule change or a team decision, and the start of the next season.
 uint32_t decision_of(const history_entry& entry) {
   const auto message = entry.cause.message();
   if (message == number_of<SeasonRelease> && !entry.facts.empty())
     return number_of<SeasonNext>;
-  const auto is_passed_on
-    = message == number_of<ResultSettle> || message == number_of<ScheduleStep>;
+  if (message == number_of<TeamReinstate>)
+    return number_of<SeasonRestore>;
+  const auto is_passed_on = message == number_of<ResultSettle> || message == number_of<ScheduleStep>
+                            || (is_decision_step(entry.cause) && !entry.facts.empty());
   return entry.cause.from().empty() || is_passed_on ? message : 0;
 }
 

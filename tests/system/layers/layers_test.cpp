@@ -59,6 +59,7 @@ const std::map<std::string, std::set<std::string>> may_know{
 /// The features of server/ that use other features. All may use server/shared/, and server/program/
 /// assembles them.
 const std::map<std::string, std::set<std::string>> feature_uses{
+  {"decisions", {"accounts", "seasons"}},
   {"demo", {"seasons", "simulation"}},
   {"entries", {"accounts", "quotas"}},
   {"forecasts", {"imports", "seasons"}},

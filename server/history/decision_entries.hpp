@@ -1,0 +1,16 @@
+// The history entries of team decisions. Their steps in the seasons are not listed again.
+#pragma once
+
+#include "server/history/history_log.hpp"
+
+namespace touchline::server {
+
+void include_decision_history(history_log& log, const std::string& tenant);
+
+/// Whether a record is a step of a team decision or its undo.
+bool is_decision_step(const Cause& cause);
+
+/// The sentence of a TEAM_DECISION.
+phrase team_decision_text(const history_fact& fact);
+
+} // namespace touchline::server
