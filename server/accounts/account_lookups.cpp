@@ -48,7 +48,9 @@ tl::expected<std::vector<AccountDetails>, refusal> find_club_officials(view_read
                                                                        const std::string& pyramid) {
   std::vector<AccountDetails> out;
   const auto note = [&out](const AccountDetails& x) {
-    if (x.role() == TEAM_OWNER && !x.suspended() && (x.active() || x.invitation() != 0))
+    // Every team has an account of its own, which often nobody holds.
+    const auto is_held = x.active() || x.league().empty() || !x.mail().empty();
+    if (x.role() == TEAM_OWNER && !x.suspended() && is_held)
       out.push_back(x);
     return true;
   };

@@ -33,6 +33,8 @@ constexpr auto place_kinds = std::to_array<place_kind>({
   {" MoneySettings ", field_name{"place.payment-details", "The league's payment details"}},
   {" Applicant ", field_name{"place.application", "Message in an application"}},
   {" Adjustment TableAdjust ", field_name{"place.adjustment", "Points adjustment"}},
+  {" DecisionPlan TeamDecisionRun DecisionOutcome ",
+   field_name{"place.team-decision", "Decision about a team or club"}},
   {" ClosedDays DateRange ", field_name{"place.closed", "Reason for unavailable dates"}},
   {" StoredNotice Notice NoticePost NoticeUpdate MailNotice MailItem ",
    field_name{"place.notice", "Notice"}},
