@@ -4,6 +4,7 @@
 #include "actors/league/fixture_manager/departures.hpp"
 #include "actors/league/fixture_manager/division.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
+#include "actors/league/season_rules.hpp"
 #include "actors/league/team_manager/entered_cups.hpp"
 #include "messages/league/competitions/rollover_undo.hpp"
 #include "messages/league/matches/match_rules.hpp"

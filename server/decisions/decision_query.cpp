@@ -4,6 +4,7 @@
 #include "actors/league/decisions/decision_plan.hpp"
 #include "actors/league/fixture_manager/departures.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
+#include "actors/league/season_rules.hpp"
 #include "actors/league/team_manager/team_index.hpp"
 #include "actors/league/team_manager/team_manager.hpp"
 #include "messages/runtime/text.hpp"

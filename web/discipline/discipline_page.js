@@ -15,7 +15,8 @@ import { openAfterSave } from '../signed_in/forms.js';
 import { HistoryEntry, readHistory } from '../history/history_entry.js';
 import { line, matchesOf, outcomeOf, titleOf } from '../fixtures/league_matches.js';
 import { readLeagueSeason } from '../signed_in/league_season.js';
-import { MergerForm, WithdrawalForm } from './leaving_forms.js';
+import { WithdrawalForm } from '../decisions/decision_forms.js';
+import { MergerForm } from '../decisions/merger_form.js';
 import { teamNameIn } from './former_teams.js';
 import { texts } from './texts/discipline.js';
 import { administers, managedCompetitions } from '../signed_in/committee.js';
@@ -78,7 +79,14 @@ const listed = (title, rows, ...more) =>
   rows.length > 0 && card(title, ul({ class: 'rows in-force' }, ...rows), ...more);
 
 export class DisciplinePage extends Component {
-  state = { key: 0 };
+  /** "?withdraw=DIVISION/TEAM" opens that form for a team. */
+  state = {
+    key: 0,
+    ...(this.props.where.query.has('withdraw') && {
+      form: 'withdrawal',
+      preset: { team: this.props.where.query.get('withdraw') }
+    })
+  };
 
   open(form, preset) {
     if (!mayLeave()) return;
@@ -164,8 +172,16 @@ export class DisciplinePage extends Component {
     );
     const { finePages = 1 } = this.state;
     const pages = readHistory(where, { kinds: 'FINE' }, finePages);
-    const fines = pages.flatMap(x => x.data?.entries ?? []).filter(x => x.state !== 'UNDONE' && !x.undoes);
+    /** @param {ReturnType<typeof readHistory>} sources */
+    const historyRows = sources =>
+      sources
+        .flatMap(x => x.data?.entries ?? [])
+        .filter(x => x.state !== 'UNDONE' && !x.undoes)
+        .map(entry =>
+          el(HistoryEntry, { key: entry.id, entry, context: [dayOfSeason(localDate(Number(entry.time_ms)))] })
+        );
     const lists = [
+      listed(texts.decisions, historyRows(readHistory(where, { kinds: 'TEAM_DECISION' }, 1))),
       listed(
         texts.points.list,
         ofAll((x, place) => this.pointRows(x, place))
@@ -196,13 +212,7 @@ export class DisciplinePage extends Component {
       ),
       listed(
         texts.fine.list,
-        fines.map(entry =>
-          el(HistoryEntry, {
-            key: entry.id,
-            entry,
-            context: [dayOfSeason(localDate(Number(entry.time_ms)))]
-          })
-        ),
+        historyRows(pages),
         a({ href: toLeague(where, 'money') }, texts.fine.totals)
       ),
       pages.at(-1)?.data?.next && action(texts.fine.older, () => this.setState({ finePages: finePages + 1 }))
@@ -231,7 +241,7 @@ export class DisciplinePage extends Component {
               key,
               preset,
               teams: teamsFor(form, divisions),
-              names: divisions.flatMap(x => [...x.names.values()]),
+              season: season.data,
               done: sentence => this.setState({ form: openAfterSave(this.state.form, form), saved: sentence }),
               cancel: () => this.setState({ form: '' })
             })

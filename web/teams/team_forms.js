@@ -98,7 +98,11 @@ export function TeamForm({ where, season, team, open, close, done }) {
       destinationsOf(season).length > 1 && action(texts.move, () => open(`move ${team.id}`), 'small'),
       team.isListed &&
         !team.isWithdrawn &&
-        link(texts.withdraw, 'small danger', 'do', 'team.withdraw', `team=${team.team}`)
+        linkButton(
+          texts.withdraw,
+          `${toLeague(team.division.where, 'discipline')}?${new URLSearchParams({ withdraw: `${team.division.where.league}/${team.team}` })}`,
+          'small danger'
+        )
     )
   );
 }

@@ -8,6 +8,7 @@ import { mayDiscard } from '../signed_in/unsaved.js';
 import { needsDate } from '../shared/match_rules.js';
 import { toLeague } from '../shared/route.js';
 import { ClubForm, GroundForm } from './club_ground_forms.js';
+import { MergerForm } from '../decisions/merger_form.js';
 import { DivisionDraftForm } from './division_draft.js';
 import { openAfterSave } from '../signed_in/forms.js';
 import { cupsOf, divisionsOf, readLeagueSeason } from '../signed_in/league_season.js';
@@ -77,7 +78,7 @@ class Tab extends Component {
   /**
    * The form of this name, while it is open.
    * @param {string} name
-   * @param {{team?: LeagueTeam, moved?: Function, division?: DivisionView, club?: any, ground?: Partial<Api.Ground>}} properties
+   * @param {{team?: LeagueTeam, moved?: Function, division?: DivisionView, cancel?: Function, club?: any, ground?: Partial<Api.Ground>}} properties
    */
   form(name, component, properties) {
     return this.state.form === name && el(InlineEditor, {}, el(component, { ...this.formContext(), ...properties }));
@@ -179,7 +180,8 @@ class Tab extends Component {
     return div(
       { class: 'card stack directory' },
       p({ class: 'quiet' }, texts.clubsHelp),
-      buttonRow(this.opener('new', texts.addClub)),
+      buttonRow(this.opener('new', texts.addClub), season.clubs.length > 1 && this.opener('merge', texts.mergeClubs)),
+      this.form('merge', MergerForm, { cancel: this.formContext().close }),
       this.form('new', ClubForm, { club: noClub }),
       ul({ class: 'rows' }, ...[...season.clubs].sort(byName).map(listItem)),
       alone.length > 0 && p({ class: 'quiet' }, texts.withoutClub(alone))

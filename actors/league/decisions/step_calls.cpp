@@ -15,7 +15,7 @@ namespace touchline::actors {
 
 namespace {
 
-using step_result = tl::expected<DecisionStep, refusal>;
+using inverse_step = tl::expected<DecisionStep, refusal>;
 
 template <class Message, class Step>
 Message about_step_season(const Step& step) {
@@ -40,14 +40,14 @@ DecisionStep opposite_step(DecisionStep step) {
 /// Returns `inverse` if the command is accepted. No call has a timeout, because the outcome of a
 /// late one would be unknown.
 template <class Message>
-task<step_result> call_for_step(decision_run& w, Message command, DecisionStep inverse) {
+task<inverse_step> call_for_step(decision_run& w, Message command, DecisionStep inverse) {
   const auto reply = co_await w.call(command, no_timeout);
   if (!reply)
     co_return tl::unexpected{reply.error()};
   co_return inverse;
 }
 
-task<step_result> run_withdrawal(decision_run& w, step_terms terms, DecisionStep step) {
+task<inverse_step> run_withdrawal(decision_run& w, step_terms terms, DecisionStep step) {
   auto inverse = opposite_step(step);
   inverse.mutable_withdrawal()->clear_reinstatement();
   const auto& withdrawal = step.withdrawal();
@@ -70,7 +70,7 @@ task<step_result> run_withdrawal(decision_run& w, step_terms terms, DecisionStep
   co_return inverse;
 }
 
-task<step_result> run_cup_place(decision_run& w, DecisionStep step, bool is_preview) {
+task<inverse_step> run_cup_place(decision_run& w, DecisionStep step, bool is_preview) {
   const auto question = about_step_season<CupGet>(step.cup_place());
   const auto cup = co_await w.call(question, no_timeout);
   if (!cup && cup.error().code != NOT_FOUND)
@@ -89,7 +89,7 @@ task<step_result> run_cup_place(decision_run& w, DecisionStep step, bool is_prev
   co_return result;
 }
 
-task<step_result> run_agreement(decision_run& w, DecisionStep step) {
+task<inverse_step> run_agreement(decision_run& w, DecisionStep step) {
   const auto command = agreement_command(step.agreement());
   const auto earlier = co_await w.call(command, no_timeout);
   if (!earlier)
@@ -99,7 +99,7 @@ task<step_result> run_agreement(decision_run& w, DecisionStep step) {
   co_return inverse;
 }
 
-task<step_result> run_registration(decision_run& w, DecisionStep step) {
+task<inverse_step> run_registration(decision_run& w, DecisionStep step) {
   const auto& registration = step.registration();
   if (step.undoes()) {
     auto back = about_step_season<TeamPromote>(registration);
@@ -128,7 +128,7 @@ task<step_result> run_registration(decision_run& w, DecisionStep step) {
   co_return result;
 }
 
-task<step_result> run_renaming(decision_run& w, const step_terms& terms, DecisionStep step) {
+task<inverse_step> run_renaming(decision_run& w, const step_terms& terms, DecisionStep step) {
   const auto& renaming = step.renaming();
   const auto& name = step.undoes() ? renaming.earlier_name() : renaming.name();
   if (!renaming.club().empty()) {
@@ -144,7 +144,7 @@ task<step_result> run_renaming(decision_run& w, const step_terms& terms, Decisio
   return call_for_step(w, update, opposite_step(step));
 }
 
-task<step_result> run_credit(decision_run& w, step_terms terms, DecisionStep step) {
+task<inverse_step> run_credit(decision_run& w, step_terms terms, DecisionStep step) {
   const auto& credit = step.credit();
   auto inverse = opposite_step(step);
   if (step.undoes()) {
@@ -172,7 +172,7 @@ task<step_result> run_credit(decision_run& w, step_terms terms, DecisionStep ste
 }
 
 template <class Message>
-task<step_result> run_entry_step(decision_run& w, step_terms terms, DecisionStep step) {
+task<inverse_step> run_entry_step(decision_run& w, step_terms terms, DecisionStep step) {
   auto command = about_step_league<Message>(terms);
   command.set_form(step.entry().form());
   command.set_team(step.entry().team());
@@ -186,7 +186,7 @@ task<step_result> run_entry_step(decision_run& w, step_terms terms, DecisionStep
   co_return opposite_step(step);
 }
 
-task<step_result> run_balance(decision_run& w, const step_terms& terms, DecisionStep step) {
+task<inverse_step> run_balance(decision_run& w, const step_terms& terms, DecisionStep step) {
   auto merge = about_step_league<MoneyMerge>(terms);
   merge.set_duplicate(step.balance().team());
   if (!step.undoes())
@@ -194,7 +194,7 @@ task<step_result> run_balance(decision_run& w, const step_terms& terms, Decision
   return call_for_step(w, merge, opposite_step(step));
 }
 
-task<step_result> run_club_move(decision_run& w, const step_terms& terms, DecisionStep step) {
+task<inverse_step> run_club_move(decision_run& w, const step_terms& terms, DecisionStep step) {
   const auto& move = step.club_move();
   auto update = about_step_league<ClubUpdate>(terms);
   if (step.undoes() && move.from_club().empty()) {
@@ -208,7 +208,7 @@ task<step_result> run_club_move(decision_run& w, const step_terms& terms, Decisi
   return call_for_step(w, update, opposite_step(step));
 }
 
-task<step_result> run_club_removal(decision_run& w, step_terms terms, DecisionStep step) {
+task<inverse_step> run_club_removal(decision_run& w, step_terms terms, DecisionStep step) {
   auto inverse = opposite_step(step);
   const auto& removal = step.club_removal();
   if (step.undoes()) {
@@ -229,7 +229,7 @@ task<step_result> run_club_removal(decision_run& w, step_terms terms, DecisionSt
   co_return inverse;
 }
 
-task<step_result> run_official(decision_run& w, DecisionStep step) {
+task<inverse_step> run_official(decision_run& w, DecisionStep step) {
   OfficialReassign command;
   command.set_account(step.official().account());
   *command.mutable_change() = step.official();
@@ -244,7 +244,7 @@ task<step_result> run_official(decision_run& w, DecisionStep step) {
   co_return inverse;
 }
 
-task<step_result> run_rollover_undo(decision_run& w, const step_terms& terms, DecisionStep step) {
+task<inverse_step> run_rollover_undo(decision_run& w, const step_terms& terms, DecisionStep step) {
   auto undo = about_step_league<RolloverUndo>(terms);
   undo.set_season(step.rollover().season());
   undo.set_fingerprint(step.rollover().fingerprint());
@@ -324,7 +324,7 @@ task<std::optional<refusal>> try_decision_step(decision_run& w, step_terms terms
   co_return why;
 }
 
-task<step_result> run_decision_step(decision_run& w, step_terms terms, DecisionStep step) {
+task<inverse_step> run_decision_step(decision_run& w, step_terms terms, DecisionStep step) {
   switch (step.change_case()) {
     case DecisionStep::kWithdrawal:
       return run_withdrawal(w, std::move(terms), std::move(step));

@@ -5,6 +5,7 @@
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/undo.hpp"
 #include "actors/league/season_phrases.hpp"
+#include "actors/league/season_rules.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/runtime/text.hpp"
 
