@@ -170,7 +170,7 @@ void note_cup_matches(decision_draft& draft, const actors::FixtureManagerState& 
     if (is_match_of(x, team) && actors::is_withdrawal_walkover(x))
       draft.note(decision_note::COMPETITIONS,
                  phrase("decision.cup-walkover", "{team} are given a walkover in {cup}.",
-                        {{"team", actors::team_name_in(season.teams(),
+                        {{"team", team_name_in(season.teams(),
                                                        x.home() == team ? x.away() : x.home())},
                          {"cup", season.league_name()}}));
   const auto others = std::ranges::count_if(changes.matches(), [&team](const Fixture& x) {

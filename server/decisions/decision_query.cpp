@@ -7,6 +7,7 @@
 #include "actors/league/season_rules.hpp"
 #include "actors/league/team_manager/team_index.hpp"
 #include "actors/league/team_manager/team_manager.hpp"
+#include "messages/league/matches/match_rules.hpp"
 #include "messages/runtime/text.hpp"
 #include "server/decisions/decision_draft.hpp"
 
@@ -102,7 +103,7 @@ std::string current_season_of(const actors::TeamManagerState& teams, const std::
 }
 
 bool plays_in_season(const actors::FixtureManagerState& season, const std::string& team) {
-  return actors::index_of_team(season.teams(), team) && !actors::is_expelled(season.rules(), team)
+  return actors::index_of_team(season.teams(), team) && !is_expelled(season.rules(), team)
          && !actors::has_departed(season.rules(), team);
 }
 

@@ -1,6 +1,6 @@
 #include "server/decisions/league_copy.hpp"
 
-#include "actors/league/fixture_manager/stored_fixture_manager.hpp"
+#include "actors/league/compatibility/old_records.hpp"
 #include "server/seasons/rollover_preview.hpp"
 
 namespace touchline::server {
@@ -20,9 +20,7 @@ const std::string& league_copy::bytes_of(const std::string& address) {
 
 actors::FixtureManagerState league_copy::season(const std::string& league,
                                                 const std::string& season) {
-  auto stored = read<actors::fixture_manager>(league + '/' + season);
-  auto converted = actors::stored_fixture_manager::converted_copy(stored);
-  return converted ? std::move(*converted) : std::move(stored);
+  return actors::with_typed_causes(read<actors::fixture_manager>(league + '/' + season));
 }
 
 tl::expected<RolloverPlan, refusal> league_copy::rollover_plan(const std::string& pyramid,

@@ -3,6 +3,7 @@
 #include "actors/league/fixture_manager/division.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/pyramid/pyramid.hpp"
+#include "messages/league/matches/match_rules.hpp"
 #include "server/decisions/decision_draft.hpp"
 
 #include <algorithm>
@@ -37,9 +38,9 @@ league_moves moves_after(league_copy& league, const std::string& pyramid,
     const auto season = league.season(team.league, team.season);
     const auto summary = actors::division_outcome(season, team.league, team.season).summary();
     for (const auto& key : summary.promoted())
-      own.promoted.push_back(actors::team_name_in(season.teams(), key));
+      own.promoted.push_back(team_name_in(season.teams(), key));
     for (const auto& key : summary.relegated())
-      own.relegated.push_back(actors::team_name_in(season.teams(), key));
+      own.relegated.push_back(team_name_in(season.teams(), key));
   }
   for (auto& [key, moves] : all) {
     std::ranges::sort(moves.promoted);
@@ -80,7 +81,7 @@ void note_moves(decision_draft& draft, const division_change& where, bool is_pro
 std::string leader_of(const actors::FixtureManagerState& season) {
   const auto outcome = actors::division_outcome(season, season.league(), season.season());
   return outcome.ranking().empty() ? std::string{}
-                                   : actors::team_name_in(season.teams(), outcome.ranking(0));
+                                   : team_name_in(season.teams(), outcome.ranking(0));
 }
 
 void note_leader(decision_draft& draft, const actors::FixtureManagerState& before,

@@ -98,6 +98,7 @@ private:
     TeamDecisionUndo command;
     command.set_pyramid(owner());
     command.set_decision(record.number());
+    command.set_team(record.plan().team());
     if (const auto tried = actors::decision_register::decide(state_, command, {}); !tried)
       return note_overtaken(entry, tried.error().text);
     auto question = phrase("history.confirm-team-decision",

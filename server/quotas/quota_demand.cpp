@@ -8,6 +8,7 @@
 #include "messages/league/competitions/cups.hpp"
 #include "messages/league/competitions/rollover_undo.hpp"
 #include "messages/league/competitions/seasons.hpp"
+#include "messages/league/decisions/team_decisions.hpp"
 #include "messages/league/entries/entry_applications.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/privacy/link_accounts.hpp"
@@ -58,6 +59,7 @@ struct demand_reader {
 
   void add(const SeasonReopen& x) { add_relegated(x); }
   void add(const DecisionUndo& x) { add_returning(x.team()); }
+  void add(const TeamDecisionUndo& x) { add_returning(x.team()); }
 
   void add(const TeamCreate& x) {
     add_team(x);
@@ -131,7 +133,7 @@ using counted_commands
   = demanding_commands<AccountCreate, PlayerAdd, TransferIn, FixtureListGenerate, CupCreate,
                        CupUpdate, SeasonReopen, DecisionUndo, TeamCreate, PyramidCreate,
                        PyramidUpdate, SeasonNext, RolloverConfirm, RolloverUndo, SeasonRestore,
-                       EntryApprove>;
+                       EntryApprove, TeamDecisionUndo>;
 
 struct counted_change {
   int64_t limit = 0;

@@ -135,6 +135,12 @@ decided<DecisionRegisterEvent> decision_register::decide(const state& all,
       return tl::unexpected{std::move(*wrong)};
   if (is_running_decision(*at))
     return refuse(CONFLICT, "The decision is still being carried out or undone.");
+  const auto registers = [](const DecisionStep& x) {
+    return x.has_registration() || x.has_cup_place();
+  };
+  if (message.team() != at->plan().team() && std::ranges::any_of(at->undo(), registers))
+    return refuse(INVALID_ARGUMENT, "This undo brings a team back, so set `team` to \""
+                                      + at->plan().team() + "\".");
   for (auto later = all.decisions().end(); --later != at;)
     if (are_about_same_subject(later->plan(), at->plan()))
       return refuse(CONFLICT, phrase("decision.undo-later-first",

@@ -196,8 +196,9 @@ void forget_changed_rules(front::lookup_cache& cache, const message_info& info,
                               number_of<FixtureListGenerate>, number_of<CupCreate>};
   const auto& kind = info.receivers.front().kind;
   const bool changes_squad = kind.starts_with("team") && may_name_people(*body.GetDescriptor());
-  // A rollover also changes the leagues that have joined.
-  if (info.number == number_of<RolloverConfirm> || info.number == number_of<RolloverUndo>)
+  // A rollover also changes the leagues that have joined, and a team decision can undo one.
+  if (info.number == number_of<RolloverConfirm> || info.number == number_of<RolloverUndo>
+      || kind == "decisions")
     cache.forget();
   else if (kind == "site" || kind == "pyramid" || std::ranges::count(others, info.number) > 0
            || changes_squad)

@@ -158,6 +158,16 @@ std::vector<example> league_commands() {
     {"season.close", "league: 'redo' season: '2026-27' how: WITHOUT_RESULT"},
     {"rollover.confirm", "pyramid: 'redo' season: '2026-27'"},
     {"rollover.undo", "pyramid: 'redo' season: '2026-27'"},
+    {"teamdecision.make",
+     "pyramid: 'redo' plan { name: 'Fir' "
+     "steps { agreement { league: 'redo' season: '2026-27' change { team: 'yew' name: 'Oak' } } } "
+     "steps { official { kind: END_ACCESS account: 'redo/fir' } } }"},
+    {"teamdecision.undo", "pyramid: 'redo' decision: 1"},
+    short_season("back", {"fir", "yew", "oak"}),
+    {"teamdecision.make",
+     "pyramid: 'back' plan { name: 'Fir' "
+     "steps { withdrawal { league: 'back' season: '2026-27' team: 'fir' } } }"},
+    {"teamdecision.undo", "pyramid: 'back' decision: 1"},
     {"hosting.setquotas", "pyramid: 'sun' quotas { teams: 40 }"},
     {"hosting.suspend", "pyramid: 'sun' reason: 'spam'"},
     {"hosting.resume", "pyramid: 'sun'"},

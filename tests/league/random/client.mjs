@@ -43,6 +43,8 @@ export class Client {
   /** The responses with a 5xx status that have not been reported yet. */
   serverErrors = [];
   tokens = new Map();
+  /** The Idempotency-Key of the next command, if it needs one. */
+  nextCommandId = '';
   #tokenEndsMs = new Map();
   /** The last answer to each read. An unchanged answer stays the same object, which makes comparing it free. */
   #lastReplies = new Map();
@@ -70,6 +72,8 @@ export class Client {
     const { method, path, body } = request;
     const isFile = Buffer.isBuffer(body);
     if (body) headers['content-type'] = isFile ? 'application/octet-stream' : 'application/json';
+    if (this.nextCommandId) headers['idempotency-key'] = this.nextCommandId;
+    this.nextCommandId = '';
     const sent = isFile || !body ? body : JSON.stringify(body);
     const reply = new Reply(request, await this.#server.request({ method, path, headers, body: sent }));
     this.commands.push(reply);

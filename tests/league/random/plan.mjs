@@ -179,6 +179,7 @@ export class Plan {
   async #playEpilogue() {
     await this.#step('apply to enter the league', { prefers: x => x === 'NEXT_SEASON' });
     await this.#step('approve an application');
+    await this.#step('cancel an entry, and undo that');
     await this.#step('charge all teams');
     await this.#finishSeason();
     if (await this.#step('start the next season')) await this.#step("change last season's red cards");

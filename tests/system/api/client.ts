@@ -540,6 +540,12 @@ async function runDivisions(client: League) {
   const undo = JSON.parse(entries?.[0]?.undo?.body ?? '');
   await done(client.POST(`${division}/restorations`, { params: first, body: undo }));
 
+  const decisions = '/v1/pyramids/{pyramid}/team-decisions';
+  const leaving = await done(client.POST(`${decisions}/preview`, { params, body: { kind: 'FOLDS', team: 'a2' } }));
+  const { decision = 0 } = await done(client.POST(decisions, { params, body: { plan: leaving.plan } }));
+  const decided = { path: { pyramid: params.path.pyramid, decision } };
+  await done(client.POST(`${decisions}/{decision}/undo`, { params: decided, body: {} }));
+
   await done(client.POST(`${season}/team-moves`, { params, body: { team: 'b3', to_league: keys[0] } }));
   for (const key of keys)
     await done(client.POST(`${division}/end`, { params: within(key), body: { how: 'WITHOUT_RESULT' } }));

@@ -171,6 +171,9 @@ const rights = rowsOf(`
   rollover.confirm     pyramid  -        -         -        all
   rollover.preview     pyramid  -        -         -        all
   rollover.undo        pyramid  -        -         -        all
+  teamdecision.make    pyramid  -        -         -        all
+  teamdecision.preview pyramid  -        -         -        all
+  teamdecision.undo    pyramid  -        -         -        all
   schedule.change      pyramid  -        -         -        all
   schedule.draft       pyramid  -        -         -        all
   schedule.rearrange   pyramid  -        -         -        all

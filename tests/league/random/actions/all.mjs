@@ -3,6 +3,7 @@ import { actions as bankLines } from './bank_lines.mjs';
 import { actions as closures } from './closures.mjs';
 import { actions as clubs } from './clubs.mjs';
 import { actions as cups } from './cups.mjs';
+import { actions as decisions } from './decisions.mjs';
 import { actions as detours } from './detours.mjs';
 import { actions as discipline } from './discipline.mjs';
 import { actions as entries } from './entries.mjs';
@@ -41,6 +42,7 @@ export const actions = {
   ...closures,
   ...clubs,
   ...cups,
+  ...decisions,
   ...detours,
   ...discipline,
   ...entries,

@@ -7,7 +7,7 @@ const words = text => text.trim().split(/\s+/);
 const textIds = {
   division: words('league from_league to_league lower former_keys shared_cup joining into'),
   league: words('pyramid tenant joined within'),
-  account: words('account add_officials remove_officials'),
+  account: words('account add_officials remove_officials officials'),
   person: words('person other ids also'),
   team: words(`
     team teams from_team to_team other_team with home away teams_without_goals add_teams remove_teams
@@ -16,7 +16,7 @@ const textIds = {
   player: words('player players'),
   sponsor: words('sponsor sponsors'),
   ground: words('ground ground_id grounds'),
-  club: ['club'],
+  club: words('club from_club to_club'),
   transfer: words('transfer id'),
   proposal: ['proposal'],
   link: ['link'],
@@ -43,7 +43,7 @@ const otherTexts = words(`
   bank_details bank_line date_order due payment_link
   group reverse sort
   from_time
-  carried_from`);
+  carried_from earlier_name other_name`);
 
 /** A shirt number counts within the team that the request names. */
 const otherNumbers = words(`
