@@ -61,11 +61,11 @@ std::optional<refusal> withdraw_from_division(decision_draft& draft, const leavi
   const auto played = own_results_of(season, key);
   draft.reply.set_asks_results(draft.reply.asks_results() || played > 0);
   draft.reply.set_results_stand(stands);
-  draft.note(decision_note::COMPETITIONS,
-             phrase("decision.leaves-division", "{team} leave {division} in {season}.",
-                    {{"team", team.entry.name()},
-                     {"division", season.league_name()},
-                     {"season", team.season}}));
+  draft.note(
+    decision_note::COMPETITIONS,
+    phrase(
+      "decision.leaves-division", "{team} leave {division} in {season}.",
+      {{"team", team.entry.name()}, {"division", season.league_name()}, {"season", team.season}}));
   if (played > 0)
     draft.note(decision_note::COMPETITIONS,
                phrase("decision.results",
@@ -98,13 +98,13 @@ std::optional<refusal> agree_departure(decision_draft& draft, const leaving_team
                                     "{team} are already leaving after this season. Undo that "
                                     "decision in History first.",
                                     {{"team", team.entry.name()}})};
-  draft.note(decision_note::COMPETITIONS,
-             phrase("decision.leaves-next-season",
-                    "{team} leave {division} when the next season starts. The {season} table and "
-                    "fixtures do not change.",
-                    {{"team", team.entry.name()},
-                     {"division", season.league_name()},
-                     {"season", team.season}}));
+  draft.note(
+    decision_note::COMPETITIONS,
+    phrase(
+      "decision.leaves-next-season",
+      "{team} leave {division} when the next season starts. The {season} table and "
+      "fixtures do not change.",
+      {{"team", team.entry.name()}, {"division", season.league_name()}, {"season", team.season}}));
   return std::nullopt;
 }
 
@@ -113,7 +113,8 @@ void end_registration(decision_draft& draft, const actors::TeamEntry& team) {
   const auto season = current_season_of(draft.teams, team.league());
   if (team.guest() || team.relegated()
       || (!season.empty()
-          && actors::index_of_team(draft.league.season(team.league(), season).teams(), team.team())))
+          && actors::index_of_team(draft.league.season(team.league(), season).teams(),
+                                   team.team())))
     return;
   auto& step = *draft.add_step().mutable_registration();
   step.set_league(team.league());
@@ -142,8 +143,8 @@ bool is_knocked_out(const Cup& cup, const std::string& team) {
            && x.winner() != team;
   };
   const auto may_return = [last](const CupStage& x) {
-    return x.stage() > last->stage() && x.section() != last->section()
-           && x.section() != MAIN_DRAW && has_cup_side(x.teams(), {});
+    return x.stage() > last->stage() && x.section() != last->section() && x.section() != MAIN_DRAW
+           && has_cup_side(x.teams(), {});
   };
   return (std::ranges::any_of(last->ties(), has_lost)
           || (last->complete() && !last->groups().empty()))
@@ -168,11 +169,11 @@ void note_cup_matches(decision_draft& draft, const actors::FixtureManagerState& 
                       const Changes& changes, const std::string& team) {
   for (const auto& x : changes.matches())
     if (is_match_of(x, team) && actors::is_withdrawal_walkover(x))
-      draft.note(decision_note::COMPETITIONS,
-                 phrase("decision.cup-walkover", "{team} are given a walkover in {cup}.",
-                        {{"team", team_name_in(season.teams(),
-                                                       x.home() == team ? x.away() : x.home())},
-                         {"cup", season.league_name()}}));
+      draft.note(
+        decision_note::COMPETITIONS,
+        phrase("decision.cup-walkover", "{team} are given a walkover in {cup}.",
+               {{"team", team_name_in(season.teams(), x.home() == team ? x.away() : x.home())},
+                {"cup", season.league_name()}}));
   const auto others = std::ranges::count_if(changes.matches(), [&team](const Fixture& x) {
     return !is_match_of(x, team) || !actors::is_withdrawal_walkover(x);
   });
@@ -212,8 +213,9 @@ std::optional<refusal> leave_cup(decision_draft& draft, const EnteredCup& entere
   const auto is_in_open_group = std::ranges::any_of(cup.stages(), [&team](const CupStage& x) {
     return !x.groups().empty() && !x.complete() && has_cup_side(x.teams(), team.team());
   });
-  const auto changes = add_withdrawal(
-    draft, season, team.team(), is_in_open_group ? chosen_results(draft.asked) : std::optional{true});
+  const auto changes
+    = add_withdrawal(draft, season, team.team(),
+                     is_in_open_group ? chosen_results(draft.asked) : std::optional{true});
   if (!changes)
     return changes.error();
   draft.note(decision_note::COMPETITIONS,
@@ -227,7 +229,8 @@ std::optional<refusal> leave_cup(decision_draft& draft, const EnteredCup& entere
   return std::nullopt;
 }
 
-std::vector<const EnteredCup*> cups_to_leave(const decision_draft& draft, const leaving_team& team) {
+std::vector<const EnteredCup*> cups_to_leave(const decision_draft& draft,
+                                             const leaving_team& team) {
   if (draft.only_cup)
     return {&*draft.only_cup};
   std::vector<const EnteredCup*> cups;

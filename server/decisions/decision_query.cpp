@@ -38,11 +38,12 @@ void choose_timing(decision_draft& draft) {
   for (const auto& x : draft.leaving) {
     plays = plays || !x.season.empty();
     for (const auto& side : {x, x.into ? leaving_of(draft, *x.into) : x})
-      is_over = is_over
-                || (!side.season.empty() && draft.league.season(side.league, side.season).completed());
+      is_over
+        = is_over
+          || (!side.season.empty() && draft.league.season(side.league, side.season).completed());
   }
-  const auto is_fixed = !plays || draft.asked.from_last_season()
-                        || (is_over && kind == DecisionPlan::MERGES);
+  const auto is_fixed
+    = !plays || draft.asked.from_last_season() || (is_over && kind == DecisionPlan::MERGES);
   const auto usual = is_over && kind != DecisionPlan::EXPELLED && !draft.asked.from_last_season();
   draft.reply.set_asks_when(!is_fixed);
   draft.reply.mutable_plan()->set_from_next_season(

@@ -33,9 +33,9 @@ bool gives_up_entry(const decision_draft& draft, const leaving_team& team, const
 
 /// The team name in an application. Empty if it has been erased.
 std::string applicant_team(const decision_draft& draft, const std::string& application) {
-  const auto all = read_entry_rows(draft.query.current.views(), application_view,
-                                   {draft.pyramid(), "confirmed"})
-                     .value_or(std::vector<EntryApplication>{});
+  const auto all
+    = read_entry_rows(draft.query.current.views(), application_view, {draft.pyramid(), "confirmed"})
+        .value_or(std::vector<EntryApplication>{});
   const auto at = std::ranges::find(all, application, &EntryApplication::application);
   return at == all.end() ? std::string{} : at->team_name();
 }
@@ -55,11 +55,12 @@ void note_free_place(decision_draft& draft, const actors::EntryRegisterState& en
                       ? applicant_team(draft, waiting[static_cast<size_t>(free - 1)]->application())
                       : std::string{};
   draft.note(decision_note::ENTRIES,
-             next.empty() ? phrase("decision.place-free", "Their place becomes free.")
-                          : phrase("decision.place-passes",
-                                   "Their place goes to {team}, from the waiting list. Approve that "
-                                   "application next.",
-                                   {{"team", next}}));
+             next.empty()
+               ? phrase("decision.place-free", "Their place becomes free.")
+               : phrase("decision.place-passes",
+                        "Their place goes to {team}, from the waiting list. Approve that "
+                        "application next.",
+                        {{"team", next}}));
 }
 
 } // namespace

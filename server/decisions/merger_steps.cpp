@@ -141,11 +141,11 @@ std::optional<refusal> merge_clubs(decision_draft& draft, const Club& absorbed,
   if (const auto tried = draft.league.apply<actors::club_manager>(draft.pyramid(), removal); !tried)
     return tried.error();
   const auto& name = draft.asked.club_name().empty() ? continuing.name() : draft.asked.club_name();
-  draft.note(decision_note::CLUBS,
-             phrase("decision.clubs-merge",
-                    "The clubs {absorbed} and {continuing} become one club, {name}, from today.",
-                    {{"absorbed", absorbed.name()}, {"continuing", continuing.name()},
-                     {"name", name}}));
+  draft.note(
+    decision_note::CLUBS,
+    phrase("decision.clubs-merge",
+           "The clubs {absorbed} and {continuing} become one club, {name}, from today.",
+           {{"absorbed", absorbed.name()}, {"continuing", continuing.name()}, {"name", name}}));
   if (!names.empty())
     draft.note(decision_note::CLUBS,
                phrase("decision.teams-join", "{teams, list} continue as part of {club}.",
@@ -200,10 +200,11 @@ std::optional<refusal> find_merged_teams(decision_draft& draft) {
     const auto staying = leaving_of(draft, **continuing);
     if (is_agreed_to_leave(draft, staying)
         || (staying.season.empty() && !draft.leaving.back().season.empty()))
-      return refusal{CONFLICT, phrase("decision.cannot-continue",
-                                      "{team} have left their division or have none, so they cannot "
-                                      "be the team that continues. Choose the other team.",
-                                      {{"team", (*continuing)->name()}})};
+      return refusal{CONFLICT,
+                     phrase("decision.cannot-continue",
+                            "{team} have left their division or have none, so they cannot "
+                            "be the team that continues. Choose the other team.",
+                            {{"team", (*continuing)->name()}})};
   }
   auto& plan = *draft.reply.mutable_plan();
   if (!draft.leaving.empty()) {

@@ -37,9 +37,10 @@ std::optional<refusal> offer_fee(decision_draft& draft, const leaving_team& team
     return league::currency_phrase(static_cast<int64_t>(minor_units), fee.currency);
   };
   if (std::cmp_greater(reduction, fee.amount))
-    return refusal{INVALID_ARGUMENT, phrase("decision.reduction-too-large",
-                                            "You can give back at most {amount} of \"{title}\".",
-                                            {{"amount", amount(fee.amount)}, {"title", fee.title}})};
+    return refusal{INVALID_ARGUMENT,
+                   phrase("decision.reduction-too-large",
+                          "You can give back at most {amount} of \"{title}\".",
+                          {{"amount", amount(fee.amount)}, {"title", fee.title}})};
   auto& offered = *draft.reply.add_fees();
   offered.set_entry(fee.entry);
   offered.set_team(team.entry.team());
@@ -56,11 +57,10 @@ std::optional<refusal> offer_fee(decision_draft& draft, const leaving_team& team
   step.set_team(team.entry.team());
   step.mutable_amount()->set_currency(fee.currency);
   step.mutable_amount()->set_minor_units(static_cast<int64_t>(reduction));
-  draft.note(decision_note::MONEY,
-             phrase("decision.credit-note", "{team} get a credit note of {amount} for \"{title}\".",
-                    {{"team", team.entry.name()},
-                     {"amount", amount(reduction)},
-                     {"title", fee.title}}));
+  draft.note(
+    decision_note::MONEY,
+    phrase("decision.credit-note", "{team} get a credit note of {amount} for \"{title}\".",
+           {{"team", team.entry.name()}, {"amount", amount(reduction)}, {"title", fee.title}}));
   return std::nullopt;
 }
 

@@ -86,11 +86,12 @@ void plan_merged_officials(decision_draft& draft, const std::vector<AccountDetai
       names.push_back(official.name());
   }
   if (!names.empty())
-    draft.note(decision_note::PEOPLE,
-               phrase("decision.officials-follow",
-                      "{names, list} can act for the merged {club, select, true {club} other {team}} "
-                      "from today.",
-                      {{"names", names}, {"club", !moving.empty()}}));
+    draft.note(
+      decision_note::PEOPLE,
+      phrase("decision.officials-follow",
+             "{names, list} can act for the merged {club, select, true {club} other {team}} "
+             "from today.",
+             {{"names", names}, {"club", !moving.empty()}}));
 }
 
 std::optional<refusal> note_suspensions(decision_draft& draft, const leaving_team& team) {

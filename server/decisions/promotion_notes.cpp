@@ -64,18 +64,19 @@ void note_moves(decision_draft& draft, const division_change& where, bool is_pro
     return names.empty() ? phrase("decision.nobody", "no team")
                          : phrase("decision.teams", "{teams, list}", {{"teams", names}});
   };
-  draft.note(decision_note::PROMOTION,
-             phrase("decision.moves",
-                    "{up, select, true {Promoted} other {Relegated}} from {division}{final, select, "
-                    "true {} other { as the table stands}}: {after}{changed, select, true {, "
-                    "instead of {before}} other {, as before}}.",
-                    {{"up", is_promotion},
-                     {"division", where.division},
-                     {"final", where.is_final},
-                     {"after", list(after)},
-                     {"changed", before != after},
-                     {"before", list(before)}}),
-             before != after);
+  draft.note(
+    decision_note::PROMOTION,
+    phrase("decision.moves",
+           "{up, select, true {Promoted} other {Relegated}} from {division}{final, select, "
+           "true {} other { as the table stands}}: {after}{changed, select, true {, "
+           "instead of {before}} other {, as before}}.",
+           {{"up", is_promotion},
+            {"division", where.division},
+            {"final", where.is_final},
+            {"after", list(after)},
+            {"changed", before != after},
+            {"before", list(before)}}),
+    before != after);
 }
 
 std::string leader_of(const actors::FixtureManagerState& season) {
@@ -103,7 +104,8 @@ void note_leader(decision_draft& draft, const actors::FixtureManagerState& befor
 } // namespace
 
 void note_promotion(decision_draft& draft, league_copy& before) {
-  const auto first = std::ranges::find_if_not(draft.leaving, &std::string::empty, &leaving_team::season);
+  const auto first
+    = std::ranges::find_if_not(draft.leaving, &std::string::empty, &leaving_team::season);
   if (first == draft.leaving.end())
     return;
   auto earlier = moves_after(before, draft.pyramid(), *first);

@@ -15,8 +15,8 @@ namespace touchline::server {
 /// Gives the bytes of the state at an address, or a sentence.
 using state_source = std::function<tl::expected<std::string, std::string>(const std::string&)>;
 
-/// For a plan that is only looked at. The name does not affect the teams, and not every season has a
-/// default for it.
+/// For a plan that is only looked at. The name does not affect the teams, and not every season has
+/// a default for it.
 inline std::string any_next_season(const std::string& season) {
   return season == "next" ? "later" : "next";
 }

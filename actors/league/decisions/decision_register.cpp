@@ -37,9 +37,10 @@ decision<DecisionRegisterEvent> start_decision_run(const DecisionRegisterState& 
 
 TeamDecisionResult result_of_decision(const TeamDecisionRecord& record) {
   const phrase_parameter decided{"decision", team_decision_sentence(record.plan())};
-  const auto text = record.stage() == TeamDecisionRecord::MAKING
-                      ? phrase("decision.made", "{decision}.", {decided})
-                      : phrase("decision.undone", "This decision was undone: {decision}.", {decided});
+  const auto text
+    = record.stage() == TeamDecisionRecord::MAKING
+        ? phrase("decision.made", "{decision}.", {decided})
+        : phrase("decision.undone", "This decision was undone: {decision}.", {decided});
   TeamDecisionResult result;
   result.set_decision(record.number());
   result.set_text(text.text());
@@ -49,8 +50,7 @@ TeamDecisionResult result_of_decision(const TeamDecisionRecord& record) {
 
 /// The rejection of a step, and what has happened to the earlier ones.
 phrase problem_of_run(const TeamDecisionRecord& record, const DecisionOutcome& outcome) {
-  const phrase_parameter problem{"problem",
-                                 phrase::restored(outcome.problem(), outcome.phrase())};
+  const phrase_parameter problem{"problem", phrase::restored(outcome.problem(), outcome.phrase())};
   if (!outcome.inverse().empty())
     return phrase("decision.partly-done",
                   "{problem} Some other changes had already been made, and could not be taken "
@@ -107,7 +107,8 @@ decided<DecisionRegisterEvent> decision_register::decide(const state& all,
     return x.plan().SerializeAsString() == plan.SerializeAsString();
   };
   if (!all.decisions().empty() && repeats(*all.decisions().rbegin()))
-    return refuse(CONFLICT, phrase("decision.already-made", "This decision has already been made."));
+    return refuse(CONFLICT,
+                  phrase("decision.already-made", "This decision has already been made."));
   TeamDecisionRun run;
   *run.mutable_steps() = plan.steps();
   run.set_reason(plan.reason());
@@ -135,12 +136,11 @@ decided<DecisionRegisterEvent> decision_register::decide(const state& all,
       return tl::unexpected{std::move(*wrong)};
   if (is_running_decision(*at))
     return refuse(CONFLICT, "The decision is still being carried out or undone.");
-  const auto registers = [](const DecisionStep& x) {
-    return x.has_registration() || x.has_cup_place();
-  };
+  const auto registers
+    = [](const DecisionStep& x) { return x.has_registration() || x.has_cup_place(); };
   if (message.team() != at->plan().team() && std::ranges::any_of(at->undo(), registers))
-    return refuse(INVALID_ARGUMENT, "This undo brings a team back, so set `team` to \""
-                                      + at->plan().team() + "\".");
+    return refuse(INVALID_ARGUMENT,
+                  "This undo brings a team back, so set `team` to \"" + at->plan().team() + "\".");
   for (auto later = all.decisions().end(); --later != at;)
     if (are_about_same_subject(later->plan(), at->plan()))
       return refuse(CONFLICT, phrase("decision.undo-later-first",

@@ -80,11 +80,9 @@ task<inverse_step> run_cup_place(decision_run& w, DecisionStep step, bool is_pre
     co_return DecisionStep{};
   update->set_preview(is_preview);
   auto inverse = opposite_step(step);
-  if (auto& place = *inverse.mutable_cup_place(); !step.undoes()) {
-    const auto at = std::ranges::find(cup->teams(), place.team(), &TeamRef::team);
-    *place.mutable_listed() = *at;
-    place.set_index(static_cast<uint32_t>(at - cup->teams().begin()));
-  }
+  if (!step.undoes())
+    *inverse.mutable_cup_place()->mutable_listed()
+      = *std::ranges::find(cup->teams(), step.cup_place().team(), &TeamRef::team);
   auto result = co_await call_for_step(w, *update, inverse);
   co_return result;
 }
@@ -295,15 +293,10 @@ std::optional<CupUpdate> cup_place_command(const Cup& cup, const DecisionStep& s
   update.set_revision(cup.revision());
   if (std::ranges::contains(cup.teams(), place.team(), &TeamRef::team) == step.undoes())
     return std::nullopt;
-  if (!step.undoes()) {
+  if (step.undoes())
+    *update.add_add_teams() = place.listed();
+  else
     update.add_remove_teams(place.team());
-    return update;
-  }
-  // The order is that of the seeds.
-  auto& teams = *update.mutable_teams() = cup.teams();
-  const auto index = std::min(place.index(), static_cast<uint32_t>(teams.size()));
-  *teams.Add() = place.listed();
-  std::rotate(teams.begin() + index, teams.end() - 1, teams.end());
   return update;
 }
 

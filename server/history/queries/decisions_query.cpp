@@ -1,11 +1,11 @@
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
+#include "messages/league/administration/undo.hpp"
 #include "messages/league/competitions/divisions.hpp"
 #include "messages/league/competitions/seasons.hpp"
+#include "messages/league/decisions/decision_steps.hpp"
 #include "messages/league/matches/calendars.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/matches/match_desk.hpp"
-#include "messages/league/administration/undo.hpp"
-#include "messages/league/decisions/decision_steps.hpp"
 #include "server/history/decision_entries.hpp"
 #include "server/history/queries/history_queries.hpp"
 #include "server/history/queries/history_services.hpp"
@@ -18,8 +18,8 @@ namespace touchline::server {
 namespace {
 
 /// The number of the command that an entry is shown as; 0 for an entry that only follows from one.
-/// Some decisions reach a season through another entity: a result that clubs agreed on, a division's
-/// part of a schedule change or a team decision, and the start of the next season.
+/// Some decisions reach a season through another entity: a result that clubs agreed on, a
+/// division's part of a schedule change or a team decision, and the start of the next season.
 uint32_t decision_of(const history_entry& entry) {
   const auto message = entry.cause.message();
   if (message == number_of<SeasonRelease> && !entry.facts.empty())

@@ -54,7 +54,8 @@ inline constexpr auto action_areas = std::to_array<export_label>({
   {"calendar fixture-manager ground-manager line-ups live-scores match-desk referee-manager "
    "stats-manager",
    field_name{"person.area-matches", "Matches and results"}},
-  {"club-manager decision decisions entries entry people sponsor-manager team team-manager transfer transfer-manager "
+  {"club-manager decision decisions entries entry people sponsor-manager team team-manager "
+   "transfer transfer-manager "
    "treasury",
    field_name{"person.area-teams", "Teams, players and money"}},
   {"audit email-index identity mail-manager",

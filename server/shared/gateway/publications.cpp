@@ -197,8 +197,9 @@ void forget_changed_rules(front::lookup_cache& cache, const message_info& info,
   const auto& kind = info.receivers.front().kind;
   const bool changes_squad = kind.starts_with("team") && may_name_people(*body.GetDescriptor());
   // A rollover also changes the leagues that have joined, and a team decision can undo one.
-  if (info.number == number_of<RolloverConfirm> || info.number == number_of<RolloverUndo>
-      || kind == "decisions")
+  if (info.number
+        == number_of<
+          RolloverConfirm> || info.number == number_of<RolloverUndo> || kind == "decisions")
     cache.forget();
   else if (kind == "site" || kind == "pyramid" || std::ranges::count(others, info.number) > 0
            || changes_squad)

@@ -76,17 +76,17 @@ decided<FixtureManagerEvent> fixture_manager::decide(const state& now, const Sea
   if (auto held = check_not_held(now))
     return tl::unexpected{*held};
   if (!now.next_season().empty())
-    return refuse(CONFLICT, phrase("decision.next-season-started",
-                                   "The {season} season has already started in {division}. Undo "
-                                   "its start first.",
-                                   {{"season", now.next_season()},
-                                    {"division", now.league_name()}}));
+    return refuse(CONFLICT,
+                  phrase("decision.next-season-started",
+                         "The {season} season has already started in {division}. Undo "
+                         "its start first.",
+                         {{"season", now.next_season()}, {"division", now.league_name()}}));
   if (!now.rules().pyramid().empty())
     return refuse(CONFLICT, phrase("decision.automatic-league",
                                    "This league starts its seasons automatically, so a team cannot "
                                    "leave or be renamed from next season."));
-  if (auto wrong = change.name().empty() ? std::nullopt
-                                         : check_name(field_names::team_name, change.name()))
+  if (auto wrong
+      = change.name().empty() ? std::nullopt : check_name(field_names::team_name, change.name()))
     return refuse(INVALID_ARGUMENT, *wrong);
   const auto& agreed = now.division().agreed();
   const auto at = std::ranges::find(agreed, change.team(), &AgreedChange::team);
