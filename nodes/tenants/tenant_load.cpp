@@ -128,7 +128,17 @@ private:
     return {};
   }
 
+  /// Data that cannot be read must not stop the load that replaces it.
+  void read_surviving_events() {
+    access_.settle(erasure_list_settle_ms);
+    for (const auto& tenant : file_.tenants())
+      if (auto found = extension<tenant_rules>().surviving_events(access_.store(), tenant))
+        for (auto& x : *found)
+          surviving_[x.address] = std::move(x.events);
+  }
+
   tenant_outcome delete_present_data() {
+    read_surviving_events();
     const auto returns = [this](const std::string& address) {
       const auto found = checked_.find(address);
       return found != checked_.end() && found->second.has_data;
@@ -153,7 +163,8 @@ private:
         return lock(LOAD_WRITING);
       })
       .and_then([this] {
-        return write_tenant_records(access_, client_, file_, checked_, job_, request_.stop);
+        return write_tenant_records(access_, client_, file_, checked_, surviving_, job_,
+                                    request_.stop);
       })
       .and_then([this] { return check_no_new_erasure(); })
       .and_then([this] { return index_email_addresses(); })
@@ -218,6 +229,7 @@ private:
   uint64_t checksum_;
   const erasure_list& applied_;
   actors::client client_;
+  added_events surviving_;
   std::string job_ = load_command_id();
 };
 

@@ -40,10 +40,11 @@ load_round round_of(const std::string& address, const checked_entity& checked) {
 
 class record_writer {
 public:
-  record_writer(league_access& access, actors::client& client, const std::string& job,
-                const std::function<bool()>& stop)
+  record_writer(league_access& access, actors::client& client, const added_events& surviving,
+                const std::string& job, const std::function<bool()>& stop)
     : routes_{access.routes()},
       client_{client},
+      surviving_{surviving},
       job_{job},
       stop_{stop},
       batches_(routes_.partitions()) {}
@@ -60,13 +61,11 @@ public:
     });
     if (!done)
       return done;
-    if (auto events = arrival_events_of(rebuilt->state(), now_ms_); !events.empty()) {
-      auto record = record_of_load(rebuilt->position() + 1, job_, now_ms_);
-      for (auto& event : events)
-        record.add_event(std::move(event));
+    if (const auto record = added_record(address, rebuilt->position() + 1,
+                                         arrival_events_of(rebuilt->state(), now_ms_));
+        !record.event().empty())
       if (done = append(record, *rebuilt); !done)
         return done;
-    }
     auto& batch = batch_of(address);
     rebuilt->put_into(batch);
     if (checked.first_undelivered > 0)
@@ -86,7 +85,11 @@ public:
     auto rebuilt = entity_rebuild::begin(address);
     if (!rebuilt)
       return refuse(DAMAGED, rebuilt.error());
-    return append(record_of_load(tombstone + 1, job_, now_ms_), *rebuilt);
+    const auto record = added_record(address, tombstone + 1, {});
+    auto done = append(record, *rebuilt);
+    if (done && !record.event().empty())
+      rebuilt->put_into(batch_of(address));
+    return done;
   }
 
   tenant_outcome flush() {
@@ -97,6 +100,15 @@ public:
   }
 
 private:
+  Record added_record(const std::string& address, uint64_t position,
+                      const std::vector<std::string>& events) const {
+    auto record = record_of_load(position, job_, now_ms_);
+    record.mutable_event()->Add(events.begin(), events.end());
+    if (const auto more = surviving_.find(address); more != surviving_.end())
+      record.mutable_event()->Add(more->second.begin(), more->second.end());
+    return record;
+  }
+
   storage::write_batch& batch_of(const std::string& address) {
     return batches_[routes_.index_of(address)];
   }
@@ -134,6 +146,7 @@ private:
 
   const actors::router& routes_;
   actors::client& client_;
+  const added_events& surviving_;
   const std::string& job_;
   const std::function<bool()>& stop_;
   const int64_t now_ms_ = actors::system_clock().now_ms();
@@ -156,7 +169,8 @@ Record record_of_load(uint64_t position, const std::string& job, int64_t now_ms)
 
 tenant_outcome write_tenant_records(league_access& access, actors::client& client,
                                     const tenant_file& file, const checked_entities& checked,
-                                    const std::string& job, const std::function<bool()>& stop) {
+                                    const added_events& surviving, const std::string& job,
+                                    const std::function<bool()>& stop) {
   std::map<std::string, uint64_t> tombstones;
   for (const auto& tenant : file.tenants()) {
     auto found = tombstones_of_tenant(access.store(), tenant);
@@ -165,7 +179,7 @@ tenant_outcome write_tenant_records(league_access& access, actors::client& clien
     tombstones.merge(*found);
   }
   const record_renumbering numbers{file, checked, tombstones};
-  record_writer writer{access, client, job, stop};
+  record_writer writer{access, client, surviving, job, stop};
   for (const auto& [address, position] : tombstones)
     if (file.covers(address) && !file.entities().contains(address))
       if (auto done = writer.revive(address, position); !done)

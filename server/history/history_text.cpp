@@ -22,6 +22,7 @@
 #include "server/history/cup_entries.hpp"
 #include "server/history/decision_entries.hpp"
 #include "server/history/field_changes.hpp"
+#include "server/history/money_entries.hpp"
 #include "server/history/notice_entries.hpp"
 #include "server/history/people_entries.hpp"
 
@@ -490,7 +491,7 @@ void add_fact_details(const history_fact& fact, HistoryEntry& out) {
   if (fact.kind == HistoryEntry::RULES_CHANGED || fact.kind == HistoryEntry::CUP_CHANGED
       || fact.kind == HistoryEntry::CUP_ROUND_CHANGED
       || (fact.kind >= HistoryEntry::TEAM && fact.kind != HistoryEntry::SUSPENSION
-          && !is_about_notice(fact) && !is_about_people(fact)))
+          && !is_about_notice(fact) && !is_about_people(fact) && !is_about_money(fact)))
     for (const auto& line : field_changes(fact))
       add_detail(line, out);
   add_division_changes(history_as<League>(fact.before), history_as<League>(fact.after), out);
@@ -572,6 +573,11 @@ phrase change_sentence(const history_fact& fact, const League& league) {
       return player_sentence(fact);
     case HistoryEntry::FINE:
       return fine_sentence(fact);
+    case HistoryEntry::FEE:
+    case HistoryEntry::PAYMENT:
+    case HistoryEntry::CREDIT_NOTE:
+    case HistoryEntry::FINANCIAL_YEAR_CLOSED:
+      return money_sentence(fact);
     case HistoryEntry::TRANSFER:
       return transfer_sentence(fact);
     case HistoryEntry::SPONSOR:

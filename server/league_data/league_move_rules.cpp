@@ -5,6 +5,7 @@
 #include "actors/league/push/push_queue.hpp"
 #include "actors/league/pyramid/league_description.hpp"
 #include "actors/league/sign_up/sign_up_register.hpp"
+#include "actors/league/treasury/treasury_state.hpp"
 #include "messages/league/administration/league_deletion.hpp"
 #include "messages/league/administration/sign_up.hpp"
 #include "messages/league/entries/entry_applications.hpp"
@@ -20,6 +21,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace touchline {
 
@@ -110,6 +112,17 @@ std::vector<std::string> discarded_alerts(const actors::PushState& queue) {
   return {event.SerializeAsString()};
 }
 
+/// Makes the Money page ask the treasurer to check the next numbers.
+std::string doubt_document_numbers() {
+  actors::TreasuryEvent event;
+  event.set_restored(true);
+  return event.SerializeAsString();
+}
+
+constexpr const char* document_numbers_warning
+  = "Warning: the numbers of any invoices and receipts that were issued after the backup will be "
+    "used again. Each league's Money page asks its treasurer to set the next numbers.";
+
 class league_move_rules final : public nodes::tenant_rules {
 public:
   std::string name() const override { return "league"; }
@@ -170,6 +183,8 @@ public:
                                           int64_t now_ms) const override {
     if (const auto* queue = dynamic_cast<const actors::PushState*>(&state))
       return discarded_alerts(*queue);
+    if (dynamic_cast<const actors::TreasuryState*>(&state))
+      return {doubt_document_numbers()};
     const auto* mail = dynamic_cast<const actors::MailManagerState*>(&state);
     if (!mail)
       return {};
@@ -188,6 +203,25 @@ public:
       events.push_back(event.SerializeAsString());
     }
     return events;
+  }
+
+  /// The replaced accounts know the highest numbers on the league's documents.
+  tl::expected<std::vector<nodes::restore_amendment>, std::string> surviving_events(
+    const storage::store& present, const std::string& tenant) const override {
+    const auto address = "treasury/" + tenant;
+    return nodes::read_state_of<actors::TreasuryState>(present, address)
+      .map([&address](const actors::TreasuryState& accounts) {
+        std::vector<nodes::restore_amendment> out;
+        const auto last = actors::last_numbers_of(accounts);
+        if (last.ByteSizeLong() == 0)
+          return out;
+        actors::TreasuryEvent event;
+        *event.mutable_numbers_continued() = last;
+        out.push_back({address, {event.SerializeAsString()}});
+        if (accounts.numbers_in_doubt())
+          out.back().events.push_back(doubt_document_numbers());
+        return out;
+      });
   }
 
   tl::expected<std::vector<nodes::restore_amendment>, std::string> amendments(
@@ -209,6 +243,12 @@ public:
         restored, actors::push_queue::kind, [&](const auto& address, const auto& queue) {
           if (auto events = discarded_alerts(queue); !events.empty())
             out.push_back({address, std::move(events), {}});
+        });
+    std::string warning = document_numbers_warning;
+    if (done && how.is_from_backup)
+      done = visit_states<actors::TreasuryState>(
+        restored, "treasury", [&](const auto& address, const auto&) {
+          out.push_back({address, {doubt_document_numbers()}, std::exchange(warning, {})});
         });
     if (done)
       done = visit_states<actors::SignUpRegisterState>(

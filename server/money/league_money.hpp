@@ -28,8 +28,10 @@ struct money_period {
 /// Overdue clubs come first, longest overdue first, and then the others by what they owe.
 ClubBalances list_balances(const league_money& money);
 
-/// Nothing for an unknown team.
-std::optional<ClubStatement> club_statement(const league_money& money, const std::string& team);
+/// Nothing for an unknown team. Only the treasurer sees all of a document that was issued to
+/// another club.
+std::optional<ClubStatement> club_statement(const league_money& money, const StatementGet& request,
+                                            bool is_for_treasurer);
 
 MoneySummary summarise_money(const league_money& money, const money_period& period);
 

@@ -17,6 +17,7 @@
 #include "messages/league/privacy/disclosure.hpp"
 #include "messages/league/pyramid.hpp"
 #include "server/money/bank_preview.hpp"
+#include "server/money/closed_entries.hpp"
 #include "server/money/money_workbook.hpp"
 #include "server/shared/formats/email_language.hpp"
 #include "server/shared/gateway/league_query.hpp"
@@ -37,17 +38,29 @@ void withhold_fine_reasons(Treasury& records) {
       entry.clear_title();
 }
 
-/// `team` is given if the reply is only about its club.
+/// What a query needs of the accounts.
+struct money_scope {
+  /// Given if the reply is only about this team's club.
+  std::string team = {};
+  /// The first date whose entries it needs, which is empty for all. By default, the open years.
+  std::optional<std::string> from = std::nullopt;
+};
+
 tl::expected<league_money, refusal> read_money(query_context& query, const std::string& pyramid,
-                                               std::string currency, const std::string& team = {}) {
+                                               std::string currency,
+                                               const money_scope& scope = {}) {
   if (auto wrong = currency.empty() ? std::nullopt : actors::check_currency(currency))
     return refuse(INVALID_ARGUMENT, *wrong);
   TreasuryGet get;
   get.set_pyramid(pyramid);
   auto records = query.ask(get);
+  if (records && scope.from && !records->closed_years().empty()
+      && *scope.from <= actors::closed_until(*records))
+    records = read_all_years(league_query{query}.access, pyramid);
   if (!records)
     return tl::unexpected{records.error()};
-  if (const auto& who = caller_of(query); !sees_all(who, pyramid) && !acts_for(who, pyramid, team))
+  if (const auto& who = caller_of(query);
+      !sees_all(who, pyramid) && !acts_for(who, pyramid, scope.team))
     withhold_fine_reasons(*records);
   TeamDirectoryGet teams;
   teams.set_pyramid(pyramid);
@@ -80,11 +93,14 @@ query_result<BalanceList> get_balances(const BalanceList& asked, query_context& 
 }
 
 query_result<StatementGet> get_statement(const StatementGet& asked, query_context& query) {
-  const auto money
-    = read_money(query, std::string{pyramid_of(asked.league())}, asked.currency(), asked.team());
+  const std::string pyramid{pyramid_of(asked.league())};
+  money_scope scope{.team = asked.team()};
+  if (asked.all_years())
+    scope.from.emplace();
+  const auto money = read_money(query, pyramid, asked.currency(), scope);
   if (!money)
     return tl::unexpected{money.error()};
-  auto statement = club_statement(*money, asked.team());
+  auto statement = club_statement(*money, asked, keeps_accounts(caller_of(query), pyramid));
   if (!statement)
     return refuse(NOT_FOUND, actors::no_club_account(asked.team()));
   return std::move(*statement);
@@ -94,9 +110,8 @@ query_result<MoneySummaryGet> get_summary(const MoneySummaryGet& asked, query_co
   const money_period period{asked.from(), asked.to()};
   if (auto wrong = check_period(period))
     return refuse(INVALID_ARGUMENT, *wrong);
-  return read_money(query, asked.pyramid(), asked.currency()).map([&period](const auto& money) {
-    return summarise_money(money, period);
-  });
+  return read_money(query, asked.pyramid(), asked.currency(), {.from = period.from})
+    .map([&period](const auto& money) { return summarise_money(money, period); });
 }
 
 query_result<BankPreview> match_statement(const BankPreview& asked, query_context& query) {
@@ -131,11 +146,12 @@ route_result serve_money_workbook(const route_request& request, query_context& q
     if (wrong)
       return refuse(INVALID_ARGUMENT, *wrong);
   const auto& language = mail::language_tagged(request.parameter("language"));
-  return read_money(query, pyramid, request.parameter("currency")).map([&](const auto& money) {
-    return route_response{.body = money_workbook(money, period, language.patterns),
-                          .file_name = pyramid + "-accounts.xlsx",
-                          .headers = {{"Cache-Control", "no-store"}}};
-  });
+  return read_money(query, pyramid, request.parameter("currency"), {.from = period.from})
+    .map([&](const auto& money) {
+      return route_response{.body = money_workbook(money, period, language.patterns),
+                            .file_name = pyramid + "-accounts.xlsx",
+                            .headers = {{"Cache-Control", "no-store"}}};
+    });
 }
 
 } // namespace

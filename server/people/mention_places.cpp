@@ -28,9 +28,11 @@ constexpr auto place_kinds = std::to_array<place_kind>({
    field_name{"place.request", "Request to rearrange"}},
   {" Fixture FixtureUpdate ResultCreate ResultCorrect StoredChange ",
    field_name{"place.match", "Reason for a change to a match"}},
-  {" LedgerEntry TeamFine MoneyEntry ChargeCreate PaymentRecord MoneyReverse ChargeReduce ",
+  {" LedgerEntry TeamFine MoneyEntry ChargeCreate PaymentRecord MoneyReverse ChargeReduce "
+   "MoneyUndo ",
    field_name{"place.fine", "Fine or payment"}},
-  {" MoneySettings ", field_name{"place.payment-details", "The league's payment details"}},
+  {" MoneySettings Letterhead ",
+   field_name{"place.payment-details", "The league's payment details"}},
   {" Applicant ", field_name{"place.application", "Message in an application"}},
   {" Adjustment TableAdjust ", field_name{"place.adjustment", "Points adjustment"}},
   {" DecisionPlan TeamDecisionRun DecisionOutcome ",

@@ -44,6 +44,10 @@ std::string_view example_of(std::string_view message) {
     example{"fine.decide", "pyramid=sunday issue=1"},
     example{"money.configure", "pyramid=sunday settings.reminder_days=14"},
     example{"money.open", "pyramid=sunday"},
+    example{"money.close", "pyramid=sunday date=2026-06-30"},
+    example{"money.renumber", "pyramid=sunday next_numbers.invoice=120"},
+    example{"money.undo", "pyramid=sunday batch=7"},
+    example{"money.status", "pyramid=sunday"},
     example{"money.remind", "pyramid=sunday only_overdue=true"},
     example{"money.reverse", "pyramid=sunday entry=7 reason=Mistake"},
     example{"charge.reduce", "pyramid=sunday entry=7 team=ash "

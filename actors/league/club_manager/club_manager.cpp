@@ -162,6 +162,14 @@ decided<event> club_manager::decide(const state& present, const ClubDirectoryGet
     for (const auto& id : club.teams())
       owners[id] = &club;
   auto reply = message.directory();
+  std::unordered_set<std::string_view> listed;
+  for (const auto& team : message.directory().teams())
+    listed.insert(team.team());
+  for (const auto& team : message.directory().teams())
+    if (const auto at = owners.find(team.team()); reply.partial() && at != owners.end())
+      for (const auto& id : at->second->teams())
+        if (listed.insert(id).second)
+          reply.add_teams()->set_team(id);
   for (auto& team : *reply.mutable_teams())
     if (const auto at = owners.find(team.team()); at != owners.end()) {
       team.set_club(at->second->club());

@@ -67,6 +67,8 @@ entry_step enter_entry_in_division(workflow<EntryApplication>& w, TeamCreate tea
         || std::ranges::count(described->divisions(), team.league(), &Division::league) == 0)
       co_return division.error();
   }
+  if (terms.kind() == EntryTerms::NEXT_SEASON)
+    team.set_after_season(terms.season());
   const auto created = co_await w.call(team, no_timeout);
   if (!created)
     co_return created.error();

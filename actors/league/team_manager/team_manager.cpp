@@ -468,6 +468,9 @@ event resized(const std::string& team, int32_t change) {
 // -- teams ----------------------------------------------------------------------------------------
 
 decided<event> team_manager::decide(const state& now, const TeamCreate& given, const header& head) {
+  if (!given.after_season().empty())
+    if (auto wrong = check_key(field_names::season_key, given.after_season()))
+      return refuse(INVALID_ARGUMENT, *wrong);
   auto message = given;
   number_squad(*message.mutable_squad());
   auto key = message.team().empty() ? league::team_key(message.name()) : message.team();
@@ -481,6 +484,8 @@ decided<event> team_manager::decide(const state& now, const TeamCreate& given, c
   entry.set_stadium(message.stadium());
   entry.set_league(message.league());
   entry.set_guest(latest_cup(now, message.league()) != nullptr);
+  if (head.allows(5))
+    entry.set_after_season(message.after_season());
   const auto* before = find_team(now, key);
   entry.set_players(message.squad().empty() && before
                       ? before->players()
@@ -594,6 +599,10 @@ decided<event> team_manager::decide(const state& now, const InfoFixtureListGener
   }
   if (auto entry = listed_team(now, message, head))
     enter_team(std::move(*entry), result);
+  // An entrant for next season has been given matches in this one after all.
+  else if (const auto* team = find_team(now, message.team());
+           team && team->after_season() == message.season())
+    (*result.events.emplace_back().mutable_updated() = *team).clear_after_season();
   link_team(now, message.league(), message.season(), message.team(), result);
   return result;
 }

@@ -5,21 +5,17 @@
 #include "actors/league/league_values.hpp"
 #include "actors/league/local_date.hpp"
 #include "actors/league/team_manager/team_limits.hpp"
+#include "actors/league/treasury/closed_years.hpp"
 #include "actors/league/treasury/club_accounts.hpp"
+#include "actors/league/treasury/document_headings.hpp"
 #include "actors/league/treasury/treasury_limits.hpp"
 #include "messages/league/pyramid.hpp"
-#include "messages/runtime/event_checks.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 
 namespace touchline::actors {
 
 namespace {
-
-bool is_receipt(const MoneyEntry& x) {
-  return x.reverses() == 0 && x.kind() == MoneyEntry::PAYMENT;
-}
 
 std::string next_document(const TreasuryState& state, const MoneyEntry& entry) {
   const auto after = [](const char* prefix, uint32_t last) {
@@ -27,6 +23,8 @@ std::string next_document(const TreasuryState& state, const MoneyEntry& entry) {
     const auto digits = std::to_string(last + 1);
     return prefix + std::string(width - std::min(width, digits.size()), '0') + digits;
   };
+  if (entry.kind() == MoneyEntry::CREDIT_MOVED)
+    return {};
   if (is_invoice(entry))
     return after("INV-", state.invoices());
   return is_receipt(entry) ? after("REC-", state.receipts()) : after("ADJ-", state.adjustments());
@@ -50,114 +48,7 @@ MoneyCarry carry_of(const TreasuryTeam& team) {
   return carry;
 }
 
-MoneyEntry& entry_in_event(TreasuryState& state, uint32_t number) {
-  auto& entries = *state.mutable_records()->mutable_entries();
-  // The number 0 wraps round, and is refused too.
-  return entries[size_in_event(size_t{number - 1} + 1, static_cast<size_t>(entries.size())) - 1];
-}
-
-void apply_entry(TreasuryState& state, const MoneyEntry& entry) {
-  if (entry.reverses() != 0) {
-    auto& reversed = entry_in_event(state, entry.reverses());
-    if (!entry.partial())
-      reversed.set_reversed_by(entry.entry());
-  }
-  if (entry.reinstates() != 0)
-    entry_in_event(state, entry.reinstates()).clear_reversed_by();
-  *state.mutable_records()->add_entries() = entry;
-  state.set_entry_bytes(state.entry_bytes() + entry.ByteSizeLong());
-  state.set_turnover(std::min<uint64_t>(state.turnover(), max_balance)
-                     + static_cast<uint64_t>(std::abs(entry_amount(entry))));
-  if (is_invoice(entry))
-    state.set_invoices(state.invoices() + 1);
-  else if (is_receipt(entry))
-    state.set_receipts(state.receipts() + 1);
-  else
-    state.set_adjustments(state.adjustments() + 1);
-}
-
-template <class Item, class Key>
-void replace_or_add(google::protobuf::RepeatedPtrField<Item>& all, const Item& item, Key key) {
-  const auto at = std::ranges::find(all, (item.*key)(), key);
-  (at == all.end() ? *all.Add() : *at) = item;
-}
-
-template <class Item, class Value, class Key>
-void remove_first(google::protobuf::RepeatedPtrField<Item>& all, const Value& value, Key key) {
-  if (const auto at = std::ranges::find(all, value, key); at != all.end())
-    all.erase(at);
-}
-
-void apply_fine_withdrawal(TreasuryState& state, const WithdrawnFine& fine) {
-  if (fine.has_proposal())
-    remove_first(*state.mutable_records()->mutable_proposed(), fine.proposal().fine(),
-                 &ProposedFine::fine);
-  else if (auto& entry = entry_in_event(state, fine.entry()); entry_amount(entry) > 0)
-    entry.set_withdrawn(true);
-  *state.add_withdrawn() = fine;
-  state.set_entry_bytes(state.entry_bytes() + fine.ByteSizeLong());
-}
-
-void apply_fine_reinstatement(TreasuryState& state, uint32_t index) {
-  auto& all = *state.mutable_withdrawn();
-  const auto at
-    = all.begin() + size_in_event(size_t{index} + 1, static_cast<size_t>(all.size())) - 1;
-  if (at->has_proposal()) {
-    auto& proposed = *state.mutable_records()->mutable_proposed();
-    *proposed.Add() = at->proposal();
-    std::sort(proposed.pointer_begin(), proposed.pointer_end(),
-              [](const auto* a, const auto* b) { return a->fine() < b->fine(); });
-  } else {
-    entry_in_event(state, at->entry()).clear_withdrawn();
-  }
-  state.set_entry_bytes(state.entry_bytes()
-                        - std::min<uint64_t>(state.entry_bytes(), at->ByteSizeLong()));
-  all.erase(at);
-}
-
 } // namespace
-
-void apply_treasury_event(TreasuryState& state, const TreasuryEvent& event) {
-  auto& records = *state.mutable_records();
-  switch (event.event_case()) {
-    case TreasuryEvent::kEntered:
-      apply_entry(state, event.entered());
-      break;
-    case TreasuryEvent::kConfigured:
-      *records.mutable_settings() = event.configured();
-      break;
-    case TreasuryEvent::kTeamSaved:
-      replace_or_add(*records.mutable_teams(), event.team_saved(), &TreasuryTeam::team);
-      break;
-    case TreasuryEvent::kProposed:
-      replace_or_add(*records.mutable_proposed(), event.proposed(), &ProposedFine::fine);
-      state.set_proposals(std::max(state.proposals(), event.proposed().fine()));
-      break;
-    case TreasuryEvent::kProposalEnded:
-      remove_first(*records.mutable_proposed(), event.proposal_ended(), &ProposedFine::fine);
-      break;
-    case TreasuryEvent::kFineWithdrawn:
-      entry_in_event(state, event.fine_withdrawn()).set_withdrawn(true);
-      break;
-    case TreasuryEvent::kWithdrawn:
-      apply_fine_withdrawal(state, event.withdrawn());
-      break;
-    case TreasuryEvent::kReinstated:
-      apply_fine_reinstatement(state, event.reinstated());
-      break;
-    case TreasuryEvent::kWaits:
-      *state.add_waiting() = event.waits();
-      break;
-    case TreasuryEvent::kResumed:
-      remove_first(*state.mutable_waiting(), event.resumed().command(), &TreasuryCommand::command);
-      break;
-    case TreasuryEvent::kTimeZone:
-      state.set_time_zone(event.time_zone());
-      break;
-    case TreasuryEvent::EVENT_NOT_SET:
-      break;
-  }
-}
 
 void add_part(MoneyEntry& entry, const std::string& team, int64_t amount) {
   auto& parts = *entry.mutable_parts();
@@ -196,6 +87,8 @@ bookkeeper::bookkeeper(TreasuryState state, const header& head)
     head_{head} {
   for (int i = 0; i < records().teams_size(); ++i)
     teams_[records().teams(i).team()] = i;
+  for (const auto& x : records().brought_forward())
+    balances_[{x.team(), x.currency()}] += x.amount();
   for (const auto& entry : records().entries())
     add_to_balances(entry);
 }
@@ -277,11 +170,12 @@ std::vector<const MoneyEntry*> bookkeeper::entries_after(
 }
 
 uint32_t bookkeeper::enter(MoneyEntry entry) {
-  const auto number = state_.invoices() + state_.receipts() + state_.adjustments() + 1;
+  const auto number = last_entry_of(state_) + 1;
   entry.set_entry(number);
   entry.set_document(next_document(state_, entry));
   if (entry.date().empty())
     entry.set_date(today());
+  entry.set_date(std::max(entry.date(), first_open_date(records())));
   const std::chrono::days terms{money_settings_of(records()).payment_days()};
   const bool is_charge
     = entry.reverses() == 0 && entry.kind() != MoneyEntry::REFUND && entry_amount(entry) > 0;
@@ -293,7 +187,8 @@ uint32_t bookkeeper::enter(MoneyEntry entry) {
     for (const auto& part : entry.parts()) {
       auto& posted = postings_[{part.team(), kind, entry.currency()}];
       posted.amount -= part.amount();
-      posted.document = entry.document();
+      if (!entry.document().empty())
+        posted.document = entry.document();
     }
   *entered_.add_entries() = entry;
   TreasuryEvent event;
@@ -385,12 +280,20 @@ void bookkeeper::forward_unpaid_charges(const std::string& team, MoneyCarry carr
   // Without clubs, each team has its own account.
   const club_accounts accounts{records(), LeagueTeamList::default_instance()};
   const auto statement = accounts.statement(*accounts.find(team), carry.amount().currency(), {});
+  auto rest = carry.amount().minor_units();
   for (const auto& line : statement.lines())
     if (line.unpaid() > 0) {
       carry.mutable_amount()->set_minor_units(line.unpaid());
       carry.set_due(line.entry().due());
       result_.send(carry);
+      rest -= line.unpaid();
     }
+  // The rest is owed for charges that have left with a closed year.
+  if (rest > 0) {
+    carry.mutable_amount()->set_minor_units(rest);
+    carry.set_due(closed_until(records()));
+    result_.send(carry);
+  }
 }
 
 void bookkeeper::forward_bank_details(const TreasuryTeam& team) {
@@ -398,6 +301,9 @@ void bookkeeper::forward_bank_details(const TreasuryTeam& team) {
   *carry.mutable_references() = team.former_references();
   carry.add_references(team.reference());
   *carry.mutable_bank_lines() = team.former_bank_lines();
+  for (const auto& closed : records().closed_bank_lines())
+    if (closed.team() == team.team())
+      carry.mutable_bank_lines()->MergeFrom(closed.bank_lines());
   for (const auto& entry : records().entries())
     if (!entry.bank_line().empty() && entry.reversed_by() == 0
         && entry.parts(0).team() == team.team())
@@ -409,13 +315,10 @@ bool bookkeeper::is_full() const {
   // Bounding the turnover keeps every sum of entries within 64 bits.
   if (std::cmp_greater(state_.turnover(), max_balance))
     return true;
-  auto bytes = state_.entry_bytes();
-  for (const auto& proposal : records().proposed())
-    bytes += proposal.ByteSizeLong();
   const bool uses_reserve = std::ranges::none_of(entered_.entries(), [](const MoneyEntry& x) {
     return is_receipt(x) || (is_invoice(x) && x.kind() == MoneyEntry::FEE);
   });
-  return bytes > max_treasury_bytes + (uses_reserve ? treasury_reserve_bytes : 0);
+  return treasury_bytes(state_) > max_treasury_bytes + (uses_reserve ? treasury_reserve_bytes : 0);
 }
 
 decided<TreasuryEvent> bookkeeper::finish() {
@@ -424,7 +327,7 @@ decided<TreasuryEvent> bookkeeper::finish() {
   if (std::ranges::any_of(result_.events, grows) && is_full())
     return refuse(TOO_LARGE,
                   phrase("money.full", "The league's accounts are full, so nothing was recorded. "
-                                       "Download the spreadsheet and continue them there."));
+                                       "Close a financial year under Money, then try again."));
   for (const auto& [key, posted] : postings_) {
     if (posted.amount == 0)
       continue;
@@ -438,6 +341,8 @@ decided<TreasuryEvent> bookkeeper::finish() {
     post.mutable_amount()->set_minor_units(posted.amount);
     result_.send(std::move(post));
   }
+  if (!entered_.entries().empty() && !pending_headings(state_))
+    request_headings(records(), entered_.entries(0).entry(), head_, result_);
   return std::move(result_);
 }
 

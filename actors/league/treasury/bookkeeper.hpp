@@ -1,7 +1,7 @@
 // Builds one decision of the treasury: numbers its entries, and keeps the teams' ledgers in step.
 #pragma once
 
-#include "actors/league/treasury/treasury.pb.h"
+#include "actors/league/treasury/treasury_state.hpp"
 #include "messages/league/money/ledger_links.hpp"
 #include "touchline/entity.hpp"
 
@@ -14,9 +14,6 @@
 #include <vector>
 
 namespace touchline::actors {
-
-/// Applies an event to the treasury's state.
-void apply_treasury_event(TreasuryState& state, const TreasuryEvent& event);
 
 /// Adds a team's share to an entry.
 void add_part(MoneyEntry& entry, const std::string& team, int64_t amount);
@@ -36,6 +33,7 @@ public:
   /// `head` must outlive it.
   bookkeeper(TreasuryState state, const header& head);
 
+  const TreasuryState& state() const { return state_; }
   const Treasury& records() const { return state_.records(); }
   const auto& withdrawn() const { return state_.withdrawn(); }
   const header& head() const { return head_; }
@@ -64,8 +62,8 @@ public:
   std::vector<const MoneyEntry*> entries_after(
     const MoneyEntry& first, const std::function<bool(const MoneyEntry&)>& is_wanted) const;
 
-  /// Adds an entry, with today's date and the usual due date unless it has its own. Returns its
-  /// number.
+  /// Adds an entry, with today's date and the usual due date unless it has its own. A date in
+  /// a closed year becomes the first open one. Returns the entry's number.
   uint32_t enter(MoneyEntry entry);
 
   /// The entry that would reverse `entry` today.
@@ -92,7 +90,7 @@ public:
   /// Tells a team's new league how to recognise its payments on bank statements.
   void forward_bank_details(const TreasuryTeam& team);
 
-  /// TOO_LARGE if the new entries do not fit.
+  /// Asks for the names on new documents that have none yet. TOO_LARGE if the entries do not fit.
   decided<TreasuryEvent> finish();
 
   /// The same, with the new entries as the reply.

@@ -19,6 +19,7 @@ const std::string& due_date_of(const MoneyEntry& charge) {
 /// the write-offs, credit notes and payments that name them.
 void settle_statement(ClubStatement& statement) {
   auto& club = *statement.mutable_club();
+  club.set_balance(statement.opening());
   std::vector<ClubStatement::Line*> charges;
   std::map<uint32_t, int64_t> named;
   for (auto& line : *statement.mutable_lines()) {
@@ -33,18 +34,23 @@ void settle_statement(ClubStatement& statement) {
   std::ranges::sort(charges, {},
                     [](const ClubStatement::Line* x) { return settlement_order(x->entry()); });
   auto rest = club.balance();
-  for (auto at = charges.rbegin(); at != charges.rend() && rest > 0; ++at) {
-    const auto& due = due_date_of((*at)->entry());
-    const auto unpaid = std::min(rest, (*at)->amount() - named[(*at)->entry().entry()]);
-    if (unpaid <= 0)
-      continue;
-    (*at)->set_unpaid(unpaid);
+  const auto add_unpaid = [&](int64_t unpaid, const std::string& due) {
     rest -= unpaid;
     if (club.due().empty() || due < club.due())
       club.set_due(due);
     if (due < statement.date())
       club.set_overdue(club.overdue() + unpaid);
+  };
+  for (auto at = charges.rbegin(); at != charges.rend() && rest > 0; ++at) {
+    const auto unpaid = std::min(rest, (*at)->amount() - named[(*at)->entry().entry()]);
+    if (unpaid <= 0)
+      continue;
+    (*at)->set_unpaid(unpaid);
+    add_unpaid(unpaid, due_date_of((*at)->entry()));
   }
+  // A payment for charges that have left with a closed year has been reversed.
+  if (rest > 0 && !statement.closed_until().empty())
+    add_unpaid(rest, statement.closed_until());
 }
 
 } // namespace
@@ -57,6 +63,7 @@ std::string ledger_kind_of(MoneyEntry::Kind kind) {
     case MoneyEntry::EARLIER_FINES:
       return "fine";
     case MoneyEntry::PAYMENT:
+    case MoneyEntry::CREDIT_MOVED:
       return "payment";
     case MoneyEntry::REFUND:
       return "refund";
@@ -83,6 +90,10 @@ bool is_invoice(const MoneyEntry& entry) {
          && (entry.kind() == MoneyEntry::FEE || entry.kind() == MoneyEntry::FINE);
 }
 
+bool is_receipt(const MoneyEntry& entry) {
+  return entry.reverses() == 0 && entry.kind() == MoneyEntry::PAYMENT;
+}
+
 bool is_credit_note(const MoneyEntry& entry) {
   return entry.applies_to() != 0 && entry.kind() != MoneyEntry::CREDIT_MOVED;
 }
@@ -97,10 +108,15 @@ const MoneyEntry* find_entry(const Treasury& records, uint32_t number) {
   return at != records.entries().end() && at->entry() == number ? &*at : nullptr;
 }
 
+std::string closed_until(const Treasury& records) {
+  return records.closed_years().empty() ? std::string{} : *records.closed_years().rbegin();
+}
+
 std::tuple<bool, std::string_view, std::string_view, uint32_t> settlement_order(
   const MoneyEntry& charge) {
   // A refund comes first, so that it reopens the charges that the money had paid.
-  return {charge.kind() != MoneyEntry::REFUND, due_date_of(charge), charge.date(), charge.entry()};
+  return {charge.kind() != MoneyEntry::REFUND && charge.kind() != MoneyEntry::CREDIT_MOVED,
+          due_date_of(charge), charge.date(), charge.entry()};
 }
 
 MoneySettings money_settings_of(const Treasury& records) {
@@ -111,6 +127,10 @@ MoneySettings money_settings_of(const Treasury& records) {
     settings.clear_bank_details();
   if (settings.payment_link().find(struck_text) != std::string::npos)
     settings.clear_payment_link();
+  if (settings.address().find(struck_text) != std::string::npos)
+    settings.clear_address();
+  if (settings.tax_note().find(struck_text) != std::string::npos)
+    settings.clear_tax_note();
   return settings;
 }
 
@@ -118,10 +138,19 @@ std::vector<std::string> currencies_of(const Treasury& records) {
   std::vector<std::string> out;
   if (!records.settings().currency().empty())
     out.push_back(records.settings().currency());
-  for (const auto& entry : records.entries())
-    if (std::ranges::find(out, entry.currency()) == out.end())
-      out.push_back(entry.currency());
+  const auto add = [&out](const auto& all) {
+    for (const auto& x : all)
+      if (!std::ranges::contains(out, x.currency()))
+        out.push_back(x.currency());
+  };
+  add(records.brought_forward());
+  add(records.entries());
   return out;
+}
+
+std::string club_key_of(const ClubBalance& account) {
+  const auto at = std::ranges::find(account.teams(), account.team(), &DirectoryTeam::team);
+  return at == account.teams().end() ? std::string{} : at->club();
 }
 
 club_accounts::club_accounts(const Treasury& records, const LeagueTeamList& directory)
@@ -206,6 +235,10 @@ std::vector<ClubStatement> club_accounts::collect(const std::string& currency,
   std::ranges::stable_sort(by_date, {}, &MoneyEntry::date);
 
   std::vector<ClubStatement> out(accounts_.size());
+  for (const auto& x : records_.brought_forward())
+    if (const auto at = positions_.find(x.team());
+        at != positions_.end() && x.currency() == currency)
+      out[at->second].set_opening(out[at->second].opening() + x.amount());
   for (const auto* entry : by_date)
     for (const auto& part : entry->parts()) {
       const auto position = positions_.at(part.team());
@@ -215,12 +248,17 @@ std::vector<ClubStatement> club_accounts::collect(const std::string& currency,
       if (lines.empty() || lines.rbegin()->entry().entry() != entry->entry())
         (*lines.Add()->mutable_entry() = *entry).clear_parts();
       auto& line = *lines.rbegin();
-      (*line.mutable_entry()->add_parts() = part).set_name(name_of(part.team()));
+      if (auto& own = *line.mutable_entry()->add_parts() = part; own.name().empty())
+        own.set_name(name_of(part.team()));
       line.set_amount(line.amount() + part.amount());
+      // Credit that has moved within the club is not worth a line.
+      if (line.amount() == 0 && entry->kind() == MoneyEntry::CREDIT_MOVED)
+        lines.RemoveLast();
     }
   for (size_t i = 0; i < out.size(); ++i) {
     out[i].set_currency(currency);
     out[i].set_date(today);
+    out[i].set_closed_until(closed_until(records_));
     *out[i].mutable_club() = accounts_[i];
     settle_statement(out[i]);
   }

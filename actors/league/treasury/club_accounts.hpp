@@ -25,6 +25,9 @@ bool is_in_force(const MoneyEntry& entry);
 /// Whether an entry is the invoice for a fee or fine, even if it has been reversed.
 bool is_invoice(const MoneyEntry& entry);
 
+/// Whether an entry is a payment, even if it has been reversed.
+bool is_receipt(const MoneyEntry& entry);
+
 /// Whether an entry reduces a charge, even if it has been reversed.
 bool is_credit_note(const MoneyEntry& entry);
 
@@ -33,6 +36,9 @@ int64_t team_share(const MoneyEntry& entry, const std::string& team);
 
 /// Null if there is no such entry, or it has left the treasury with a closed year.
 const MoneyEntry* find_entry(const Treasury& records, uint32_t number);
+
+/// The last date of the latest closed financial year. Empty if none is closed.
+std::string closed_until(const Treasury& records);
 
 /// Payments and write-offs settle charges in this order.
 std::tuple<bool, std::string_view, std::string_view, uint32_t> settlement_order(
@@ -43,6 +49,9 @@ MoneySettings money_settings_of(const Treasury& records);
 
 /// The league's currency, followed by any others that it has used.
 std::vector<std::string> currencies_of(const Treasury& records);
+
+/// The key of an account's club. Empty for a team without a club.
+std::string club_key_of(const ClubBalance& account);
 
 /// Groups a league's teams into accounts. The arguments must outlive it.
 class club_accounts {
@@ -58,7 +67,8 @@ public:
   /// A team's name, or its key if it is unknown.
   const std::string& name_of(const std::string& team) const;
 
-  /// The statement of each account in one currency, in the order of `all`. The lines have no text.
+  /// The statement of each account in one currency, in the order of `all`. The lines have no text,
+  /// and include the entries of closed years that the treasury still has.
   std::vector<ClubStatement> statements(const std::string& currency,
                                         const std::string& today) const;
 

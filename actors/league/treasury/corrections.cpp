@@ -3,8 +3,13 @@
 #include "actors/league/treasury/club_accounts.hpp"
 #include "actors/league/treasury/money_checks.hpp"
 #include "actors/league/treasury/treasury.hpp"
+#include "actors/league/treasury/treasury_limits.hpp"
 #include "actors/league/treasury/write_offs.hpp"
 #include "league/files/formats/currency.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <vector>
 
 namespace touchline::actors {
 
@@ -38,23 +43,47 @@ tl::expected<int64_t, refusal> reduction_of(const ChargeReduce& request, const M
   return request.amount().minor_units();
 }
 
-} // namespace
-
-tl::expected<const MoneyEntry*, refusal> named_entry(uint32_t number, const bookkeeper& books) {
-  if (const auto* entry = find_entry(books.records(), number))
-    return entry;
-  return refuse(NOT_FOUND, phrase("money.unknown-entry", "The accounts have no entry {number}.",
-                                  {{"number", number}}));
+refusal missing_entry(uint32_t number, const bookkeeper& books) {
+  if (number > 0 && number <= last_entry_of(books.state()) && !find_entry(books.records(), number))
+    return {CONFLICT, phrase("money.closed-entry",
+                             "This entry belongs to a closed financial year. Record a new charge, "
+                             "payment or refund instead.")};
+  return {NOT_FOUND, phrase("money.unknown-entry", "The accounts have no entry {number}.",
+                            {{"number", number}})};
 }
 
+std::optional<refusal> reverse_named_entry(uint32_t number, const std::string& reason,
+                                           bookkeeper& books) {
+  const auto* entry = find_entry(books.records(), number);
+  if (!entry)
+    return missing_entry(number, books);
+  if (entry->reversed_by() != 0)
+    return already_reversed(*entry);
+  if (entry->reverses() != 0 || entry->kind() == MoneyEntry::CARRIED
+      || entry->kind() == MoneyEntry::CREDIT_MOVED)
+    return refusal{CONFLICT,
+                   phrase("money.not-reversible",
+                          "{document} cannot be reversed. Record a new charge or payment instead.",
+                          {{"document", entry->document()}})};
+  if (auto wrong = check_entry_note(reason))
+    return refusal{INVALID_ARGUMENT, *wrong};
+  reverse_entry(*entry, reason, books);
+  books.report_reversal(*entry, true);
+  return std::nullopt;
+}
+
+} // namespace
+
 tl::expected<const MoneyEntry*, refusal> named_invoice(uint32_t number, const bookkeeper& books) {
-  auto entry = named_entry(number, books);
-  if (entry && !is_invoice(**entry))
+  const auto* entry = find_entry(books.records(), number);
+  if (!entry)
+    return tl::unexpected{missing_entry(number, books)};
+  if (!is_invoice(*entry))
     return refuse(CONFLICT,
                   phrase("money.not-an-invoice", "{document} is not an invoice for a fee or fine.",
-                         {{"document", (*entry)->document()}}));
-  if (entry && !is_in_force(**entry))
-    return tl::unexpected{already_reversed(**entry)};
+                         {{"document", entry->document()}}));
+  if (!is_in_force(*entry))
+    return tl::unexpected{already_reversed(*entry)};
   return entry;
 }
 
@@ -97,23 +126,54 @@ decided<TreasuryEvent> treasury::decide(const state& present, const ChargeReduce
 decided<TreasuryEvent> treasury::decide(const state& present, const MoneyReverse& message,
                                         const header& head) {
   bookkeeper books{present, head};
-  const auto named = named_entry(message.entry(), books);
-  if (!named)
-    return tl::unexpected{named.error()};
-  const auto& entry = **named;
-  if (entry.reversed_by() != 0)
-    return tl::unexpected{already_reversed(entry)};
-  if (entry.reverses() != 0 || entry.kind() == MoneyEntry::CARRIED
-      || entry.kind() == MoneyEntry::CREDIT_MOVED)
-    return refuse(CONFLICT,
-                  phrase("money.not-reversible",
-                         "{document} cannot be reversed. Record a new charge or payment instead.",
-                         {{"document", entry.document()}}));
-  if (auto wrong = check_entry_note(message.reason()))
-    return refuse(INVALID_ARGUMENT, *wrong);
-  reverse_entry(entry, message.reason(), books);
-  books.report_reversal(entry, true);
+  if (auto refused = reverse_named_entry(message.entry(), message.reason(), books))
+    return tl::unexpected{*refused};
   return books.finish_with_entries();
+}
+
+decided<TreasuryEvent> treasury::decide(const state& present, const MoneyUndo& message,
+                                        const header& head) {
+  if (auto wrong = check_money_undo(message))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  std::vector<uint32_t> numbers{message.entries().begin(), message.entries().end()};
+  for (const auto& x : present.records().entries())
+    if (message.batch() != 0 && x.batch() == message.batch())
+      numbers.push_back(x.entry());
+  bookkeeper books{present, head};
+  if (numbers.empty())
+    return tl::unexpected{missing_entry(message.batch(), books)};
+  for (const auto number : numbers)
+    if (books.entry(number).reversed_by() == 0)
+      if (auto refused = reverse_named_entry(number, message.reason(), books))
+        return tl::unexpected{*refused};
+  if (books.entered().entries().empty())
+    return tl::unexpected{already_reversed(books.entry(numbers.front()))};
+  return books.finish_with_entries();
+}
+
+decided<TreasuryEvent> treasury::decide(const state& present, const MoneyRenumber& message,
+                                        const header&) {
+  const auto issued = present.has_issued() ? present.issued() : last_numbers_of(present);
+  auto next = next_numbers_of(present);
+  next.MergeFrom(message.next_numbers());
+  if (next.invoice() <= issued.invoice() || next.receipt() <= issued.receipt()
+      || next.adjustment() <= issued.adjustment()
+      || std::max({next.invoice(), next.receipt(), next.adjustment()}) > max_document_number)
+    return refuse(
+      CONFLICT,
+      phrase("money.number-used",
+             "The next numbers must be at least {invoice} for invoices, "
+             "{receipt} for receipts and {adjustment} for adjustments, and at most {most}.",
+             {{"invoice", issued.invoice() + 1},
+              {"receipt", issued.receipt() + 1},
+              {"adjustment", issued.adjustment() + 1},
+              {"most", max_document_number}}));
+  decision<event> result;
+  auto& last = *result.events.emplace_back().mutable_renumbered();
+  last.set_invoice(next.invoice() - 1);
+  last.set_receipt(next.receipt() - 1);
+  last.set_adjustment(next.adjustment() - 1);
+  return std::move(result.answer_with(next));
 }
 
 } // namespace touchline::actors

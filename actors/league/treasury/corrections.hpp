@@ -1,4 +1,4 @@
-// The treasurer's corrections: credit notes and reversals.
+// The treasurer's corrections: credit notes, reversals and document numbers.
 #pragma once
 
 #include "actors/league/treasury/bookkeeper.hpp"
@@ -8,10 +8,7 @@
 
 namespace touchline::actors {
 
-/// The entry that a command names, or why it cannot be used.
-tl::expected<const MoneyEntry*, refusal> named_entry(uint32_t number, const bookkeeper& books);
-
-/// The same for a fee or fine that is in force.
+/// The fee or fine in force that a command names, or why it cannot be used.
 tl::expected<const MoneyEntry*, refusal> named_invoice(uint32_t number, const bookkeeper& books);
 
 /// A team's share of an invoice, less its credit notes.

@@ -94,6 +94,27 @@ std::optional<WithdrawnFine> fine_in_force(const TeamFine& refund, const Treasur
   return found;
 }
 
+bool has_left_with_closed_year(const TeamFine& refund, const Treasury& records) {
+  const fine_identity identity{refund, records};
+  return !records.closed_years().empty()
+         && std::ranges::none_of(records.entries(), [&identity](const MoneyEntry& x) {
+              return is_invoice(x) && identity.matches(x);
+            });
+}
+
+/// What credit notes took off a fine. Those that were reversed with the fine still count.
+int64_t credited_amount(const MoneyEntry& fine, const bookkeeper& books) {
+  const auto counts = [&](const MoneyEntry& x) {
+    return x.applies_to() == fine.entry() && is_credit_note(x)
+           && (x.reversed_by() == 0 || books.entry(x.reversed_by()).follows() != 0);
+  };
+  int64_t amount = 0;
+  if (fine.entry() != 0)
+    for (const auto* note : books.entries_after(fine, counts))
+      amount -= entry_amount(*note);
+  return amount;
+}
+
 } // namespace
 
 void withdraw_fine(const TeamFine& refund, bookkeeper& books) {
@@ -108,8 +129,10 @@ void withdraw_fine(const TeamFine& refund, bookkeeper& books) {
     withdrawn = std::move(*fine);
     withdrawn.set_fine_id(refund.undoes());
   } else if (refund.undoes() != 0) {
-    // A refund that did not name the fine has overtaken this one.
-    return;
+    // Otherwise a refund that did not name the fine has overtaken this one.
+    if (!has_left_with_closed_year(refund, books.records()))
+      return;
+    withdrawn.set_fine_id(refund.undoes());
   }
   if (withdrawn.entry() != 0) {
     const auto& invoice = books.entry(withdrawn.entry());
@@ -117,7 +140,9 @@ void withdraw_fine(const TeamFine& refund, bookkeeper& books) {
     if (!withdrawn.waived())
       reverse_entry(invoice, {}, books);
   } else if (!withdrawn.has_proposal()) {
-    withdrawn.set_entry(books.enter(entry_of_fine(refund)));
+    auto credit = entry_of_fine(refund);
+    credit.set_fine_id(refund.undoes());
+    withdrawn.set_entry(books.enter(std::move(credit)));
   }
   books.set_carry_source(withdrawn.entry(), {});
   books.record(std::move(event));
@@ -155,7 +180,8 @@ int64_t waived_under_key(const TeamFine& fine, const bookkeeper& books) {
   int64_t most = 0;
   const auto count = [&](const MoneyEntry& entry, bool is_waived) {
     if (identity.matches(entry) && entry_amount(entry) >= 0)
-      most = std::max(most, is_waived ? full_amount(entry) : entry.waived());
+      most = std::max(most, is_waived ? full_amount(entry)
+                                      : entry.waived() + credited_amount(entry, books));
   };
   for (const auto& x : books.withdrawn())
     count(entry_of_withdrawn(x, books), x.waived() || x.proposal().dismissed());

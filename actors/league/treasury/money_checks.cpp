@@ -42,6 +42,8 @@ std::optional<phrase> check_payment(const PaymentRecord::Item& x, const header& 
   if (x.kind() != MoneyEntry::KIND_UNSPECIFIED && x.kind() != MoneyEntry::PAYMENT
       && x.kind() != MoneyEntry::REFUND && x.kind() != MoneyEntry::WRITE_OFF)
     return phrase("money.wrong-kind", "Choose a payment, a refund or a write-off.");
+  if (x.entry() != 0 && x.kind() != MoneyEntry::KIND_UNSPECIFIED && x.kind() != MoneyEntry::PAYMENT)
+    return phrase("money.invoice-without-payment", "Only a payment can be put against an invoice.");
   if (auto wrong = check_entry_amount(x.amount()))
     return wrong;
   if (auto wrong = check_entry_date(x.date(), head))
@@ -90,6 +92,19 @@ std::optional<phrase> check_reduction(const ChargeReduce& request) {
   return check_entry_note(request.reason());
 }
 
+std::optional<phrase> check_money_undo(const MoneyUndo& request) {
+  if (request.entries().empty() == (request.batch() == 0)
+      || request.entries_size() > max_recorded_payments)
+    return phrase("money.undo-count", "Give either a batch, or between 1 and {most} entries.",
+                  {{"most", max_recorded_payments}});
+  return check_entry_note(request.reason());
+}
+
+std::optional<phrase> check_closing(const MoneyClose& request, const header& head) {
+  return request.date().empty() ? not_a_date(request.date())
+                                : check_entry_date(request.date(), head);
+}
+
 std::optional<phrase> check_money_settings(const MoneySettings& settings) {
   for (const auto* text : {&settings.bank_details(), &settings.payment_link()})
     if (count_code_points(*text).value_or(SIZE_MAX) > max_payment_details)
@@ -97,6 +112,11 @@ std::optional<phrase> check_money_settings(const MoneySettings& settings) {
         "money.details-too-long",
         "The bank details and the payment link can each have at most {most} characters.",
         {{"most", max_payment_details}});
+  for (const auto* text : {&settings.address(), &settings.tax_note()})
+    if (count_code_points(*text).value_or(SIZE_MAX) > max_payment_details)
+      return phrase("money.letterhead-too-long",
+                    "The address and the tax note can each have at most {most} characters.",
+                    {{"most", max_payment_details}});
   if (!settings.payment_link().empty() && !is_https_link(settings.payment_link()))
     return phrase("money.invalid-link",
                   "The payment link must start with https:// and contain no spaces.");

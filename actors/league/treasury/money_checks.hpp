@@ -14,6 +14,8 @@ namespace touchline::actors {
 std::optional<phrase> check_charge(const ChargeCreate& charge, const header& head);
 std::optional<phrase> check_payments(const PaymentRecord& record, const header& head);
 std::optional<phrase> check_reduction(const ChargeReduce& request);
+std::optional<phrase> check_money_undo(const MoneyUndo& request);
+std::optional<phrase> check_closing(const MoneyClose& request, const header& head);
 std::optional<phrase> check_money_settings(const MoneySettings& settings);
 
 /// The note of a payment, or the reason for a reversal.

@@ -2,7 +2,9 @@
 
 #include "actors/league/treasury/bookkeeper.hpp"
 #include "actors/league/treasury/charges_and_payments.hpp"
+#include "actors/league/treasury/closed_years.hpp"
 #include "actors/league/treasury/club_accounts.hpp"
+#include "actors/league/treasury/document_headings.hpp"
 #include "actors/league/treasury/money_checks.hpp"
 #include "actors/league/treasury/payment_reminders.hpp"
 #include "actors/league/treasury/treasury_limits.hpp"
@@ -14,22 +16,15 @@ namespace touchline::actors {
 
 namespace {
 
-decision<TreasuryEvent> read_directory_for(TreasuryCommand command, const header& head) {
-  decision<TreasuryEvent> result;
-  TeamDirectoryGet get;
-  get.set_pyramid(head.key());
-  result.call(std::move(get), {.tag = command.command()});
-  *result.events.emplace_back().mutable_waits() = std::move(command);
-  return result;
-}
-
 decided<TreasuryEvent> defer_for_directory(const TreasuryState& state, TreasuryCommand command,
                                            const header& head) {
   if (state.waiting_size() >= max_treasury_commands)
     return refuse(OVERLOADED,
                   phrase("money.busy", "The league's accounts are busy. Try again shortly."));
   command.set_command(head.id);
-  return std::move(read_directory_for(std::move(command), head).defer());
+  decision<TreasuryEvent> result;
+  read_directory_for(std::move(command), head, result);
+  return std::move(result.defer());
 }
 
 /// Ends a command's wait, and passes a refusal on to its sender.
@@ -56,23 +51,50 @@ decided<TreasuryEvent> request_reminders(const TreasuryCommand& command,
   return result;
 }
 
-decided<TreasuryEvent> run_command(const TreasuryCommand& command, const LeagueTeamList& directory,
-                                   bookkeeper books) {
-  books.enrol_all(directory);
-  const club_accounts accounts{books.records(), directory};
-  if (command.has_remind())
-    return request_reminders(command, accounts, books);
-  tl::expected<MoneyEntries, refusal> reply;
-  if (command.has_charge())
-    reply = enter_charge(command.charge(), accounts, books);
-  else if (command.has_payment())
-    reply = enter_payments(command.payment(), accounts, books);
+template <class Reply>
+decided<TreasuryEvent> finish_command(const TreasuryCommand& command,
+                                      const tl::expected<Reply, refusal>& reply,
+                                      bookkeeper& books) {
   if (!reply)
     return tl::unexpected{reply.error()};
   auto result = books.finish();
   if (result)
     result->answer_later(command.command(), *reply);
   return result;
+}
+
+/// Completes the documents from `first_entry` on, now that their clubs are known.
+void complete_documents(uint32_t first_entry, const club_accounts& accounts, bookkeeper& books) {
+  if (!books.head().allows(5))
+    return;
+  const auto is_new
+    = [first_entry](const MoneyEntry& x) { return x.entry() >= first_entry && !x.has_heading(); };
+  for (const auto* entry : books.entries_after(MoneyEntry::default_instance(), is_new))
+    pay_from_club_credit(*entry, accounts, books);
+  add_headings(first_entry, accounts, books);
+}
+
+decided<TreasuryEvent> run_command(const TreasuryCommand& command, const LeagueTeamList& directory,
+                                   bookkeeper books) {
+  books.enrol_all(directory);
+  const club_accounts accounts{books.records(), directory};
+  if (command.has_remind())
+    return request_reminders(command, accounts, books);
+  const auto* pending = pending_headings(books.state());
+  const auto first_entry = pending ? pending->first_entry() : last_entry_of(books.state()) + 1;
+  if (command.has_close()) {
+    // It moves no credit, because a full treasury must be able to close a year.
+    add_headings(first_entry, accounts, books);
+    return finish_command(command, close_year(command.close(), directory, books), books);
+  }
+  tl::expected<MoneyEntries, refusal> reply;
+  if (command.has_charge())
+    reply = enter_charge(command.charge(), accounts, books);
+  else if (command.has_payment())
+    reply = enter_payments(command.payment(), accounts, books);
+  if (reply)
+    complete_documents(first_entry, accounts, books);
+  return finish_command(command, reply, books);
 }
 
 /// A fine that is reinstated in the team's former league cancels the credit from its withdrawal, so
@@ -124,6 +146,28 @@ decided<TreasuryEvent> treasury::decide(const state& present, const MoneyOpen& m
   return defer_for_directory(present, std::move(command), head);
 }
 
+decided<TreasuryEvent> treasury::decide(const state& present, const MoneyClose& message,
+                                        const header& head) {
+  if (auto wrong = check_closing(message, head))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  TreasuryCommand command;
+  *command.mutable_close() = message;
+  return defer_for_directory(present, std::move(command), head);
+}
+
+decided<TreasuryEvent> treasury::decide(const state& present, const replied<PyramidDescribe>& reply,
+                                        const header& head) {
+  decision<event> result;
+  if (reply.result && reply.result->settings().name() != present.league_name())
+    result.events.emplace_back().set_league_name(reply.result->settings().name());
+  TeamDirectoryGet get;
+  get.set_pyramid(head.key());
+  const auto command = std::ranges::find(present.waiting(), reply.tag, &TreasuryCommand::command);
+  if (command != present.waiting().end())
+    *get.mutable_teams() = command->headings().teams();
+  return std::move(result.call(std::move(get), {.tag = reply.tag}));
+}
+
 decided<TreasuryEvent> treasury::decide(const state&, const replied<TeamDirectoryGet>& reply,
                                         const header& head) {
   if (!reply.result)
@@ -142,6 +186,8 @@ decided<TreasuryEvent> treasury::decide(const state& present,
     return decision<event>{};
   if (!reply.result)
     return resumed(reply.tag, tl::unexpected{reply.result.error()});
+  if (command->has_headings())
+    return complete_headings(present, command->headings(), *reply.result, head);
   return resumed(reply.tag, run_command(*command, *reply.result, {present, head}));
 }
 
@@ -149,7 +195,8 @@ decided<TreasuryEvent> treasury::decide(const state& present, const timer_fired&
                                         const header& head) {
   TreasuryCommand command;
   command.mutable_remind()->set_only_overdue(true);
-  auto result = read_directory_for(std::move(command), head);
+  decision<event> result;
+  read_directory_for(std::move(command), head, result);
   schedule_reminders(present.records().settings(), present.time_zone(), head, result);
   return result;
 }
@@ -185,6 +232,17 @@ decided<TreasuryEvent> treasury::decide(const state& present, const MoneyConfigu
 
 decided<TreasuryEvent> treasury::decide(const state& present, const TreasuryGet&, const header&) {
   return decision<event>{}.answer_with(present.records());
+}
+
+decided<TreasuryEvent> treasury::decide(const state& present, const MoneyStatusGet&,
+                                        const header&) {
+  constexpr size_t whole = 100;
+  MoneyStatus status;
+  *status.mutable_next_numbers() = next_numbers_of(present);
+  status.set_numbers_in_doubt(present.numbers_in_doubt());
+  status.set_percent_full(
+    static_cast<uint32_t>(std::min(whole, treasury_bytes(present) * whole / max_treasury_bytes)));
+  return decision<event>{}.answer_with(status);
 }
 
 decided<TreasuryEvent> treasury::decide(const state& present, const MoneyCarry& message,

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/league/treasury/treasury.pb.h"
+#include "messages/league/administration/leagues.hpp"
 #include "messages/league/money/corrections.hpp"
 #include "messages/league/money/ledger_links.hpp"
 #include "messages/league/money/treasury.hpp"
@@ -16,16 +17,19 @@ struct treasury {
   static constexpr std::string_view kind = "treasury";
   using state = TreasuryState;
   using event = TreasuryEvent;
-  using messages = message_list<ChargeCreate, PaymentRecord, MoneyRemind, MoneyOpen, MoneyReverse,
-                                MoneyConfigure, FineDecide, TreasuryGet, LedgerReport, MoneyCarry,
-                                MoneyMerge, ChargeReduce>;
-  using calls = message_list<TeamDirectoryGet, ClubDirectoryGet, MailDemand>;
+  using messages
+    = message_list<ChargeCreate, PaymentRecord, MoneyRemind, MoneyOpen, MoneyReverse,
+                   MoneyConfigure, FineDecide, TreasuryGet, LedgerReport, MoneyCarry, MoneyMerge,
+                   ChargeReduce, MoneyUndo, MoneyRenumber, MoneyClose, MoneyStatusGet>;
+  using calls = message_list<PyramidDescribe, TeamDirectoryGet, ClubDirectoryGet, MailDemand>;
 
   /// These wait until the league's teams and clubs have been read.
   static decided<event> decide(const state&, const ChargeCreate&, const header&);
   static decided<event> decide(const state&, const PaymentRecord&, const header&);
   static decided<event> decide(const state&, const MoneyRemind&, const header&);
   static decided<event> decide(const state&, const MoneyOpen&, const header&);
+  static decided<event> decide(const state&, const MoneyClose&, const header&);
+  static decided<event> decide(const state&, const replied<PyramidDescribe>&, const header&);
   static decided<event> decide(const state&, const replied<TeamDirectoryGet>&, const header&);
   static decided<event> decide(const state&, const replied<ClubDirectoryGet>&, const header&);
 
@@ -38,8 +42,12 @@ struct treasury {
 
   /// Refuses a reversal, a reversed entry and a carried balance.
   static decided<event> decide(const state&, const MoneyReverse&, const header&);
+  static decided<event> decide(const state&, const MoneyUndo&, const header&);
+
+  static decided<event> decide(const state&, const MoneyRenumber&, const header&);
   static decided<event> decide(const state&, const MoneyConfigure&, const header&);
   static decided<event> decide(const state&, const TreasuryGet&, const header&);
+  static decided<event> decide(const state&, const MoneyStatusGet&, const header&);
 
   /// Issues, proposes, withdraws or reinstates a fine.
   static decided<event> decide(const state&, const LedgerReport&, const header&);

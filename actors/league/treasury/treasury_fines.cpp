@@ -48,18 +48,7 @@ TreasuryState state_for_report(const TreasuryState& whole, const LedgerReport& r
   if (report.fine().amount().minor_units() < 0 || may_be_reissued(report.fine(), head)
       || !report.to_team().empty())
     return whole;
-  TreasuryState part;
-  *part.mutable_records()->mutable_settings() = whole.records().settings();
-  *part.mutable_records()->mutable_teams() = whole.records().teams();
-  *part.mutable_records()->mutable_proposed() = whole.records().proposed();
-  part.set_time_zone(whole.time_zone());
-  part.set_invoices(whole.invoices());
-  part.set_receipts(whole.receipts());
-  part.set_adjustments(whole.adjustments());
-  part.set_proposals(whole.proposals());
-  part.set_entry_bytes(whole.entry_bytes());
-  part.set_turnover(whole.turnover());
-  return part;
+  return without_entries(whole);
 }
 
 } // namespace
@@ -72,7 +61,7 @@ decided<TreasuryEvent> treasury::decide(const state& present, const LedgerReport
   team.set_reported(true);
   team.set_to_league(message.to_league());
   team.set_to_team(message.to_team());
-  if (has_just_moved && !present.records().entries().empty())
+  if (has_just_moved && last_entry_of(present) > 0)
     books.forward_bank_details(team);
   books.save(std::move(team));
   for (const auto& amount : message.earlier_fines()) {

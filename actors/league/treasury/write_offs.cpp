@@ -186,6 +186,8 @@ void reverse_entry(const MoneyEntry& entry, const std::string& reason, bookkeepe
     return replace_write_offs(entry, books);
   if (is_credit_note(entry))
     return books.reverse_followers(entry);
+  if (entry_amount(entry) <= 0)
+    return;
   const auto depends
     = [&entry](const MoneyEntry& x) { return x.applies_to() == entry.entry() && is_in_force(x); };
   for (const auto* dependent : books.entries_after(entry, depends)) {

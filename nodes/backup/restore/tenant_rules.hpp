@@ -76,6 +76,13 @@ public:
     return {};
   }
 
+  /// Events that a load adds after the `arrival_events`, for what must outlive the data that it
+  /// replaces, such as the numbers on documents. `present` still has that data, and it is locked.
+  virtual tl::expected<std::vector<restore_amendment>, std::string> surviving_events(
+    const storage::store& /*present*/, const std::string& /*tenant*/) const {
+    return {};
+  }
+
   /// The changes that keep a new cluster from repeating what the old one may have done since, or
   /// doing what it may have called off.
   virtual tl::expected<std::vector<restore_amendment>, std::string> amendments(

@@ -24,6 +24,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <set>
 
@@ -46,6 +47,8 @@ struct stored_pyramid {
   TeamManagerState index;
   /// All that have a stream, also those that the index does not know.
   std::map<std::string, TeamDetails> teams;
+  /// Those of `teams` that have told the treasury about their fines.
+  std::set<std::string> reporting_teams;
   TransferManagerState transfers;
   SponsorManagerState sponsors;
   actors::TreasuryState treasury;
@@ -106,6 +109,8 @@ load_result load_teams(const audit_source& from, const std::vector<std::string>&
       return read;
     if (team.has_details() || std::ranges::binary_search(entities, prefix + key))
       out.teams[key] = team.details();
+    if (team.has_details() && team.fines_reported())
+      out.reporting_teams.insert(key);
   }
   return {};
 }
@@ -419,6 +424,34 @@ void complain_about_money(const std::string& currency, const money_audit& x, pyr
                            + ", and " + std::to_string(x.on_the_way) + " are in transit.");
 }
 
+bool is_report_to_treasury(const stored_pyramid& x, const nodes::open_step& step) {
+  return step.number == number_of<LedgerReport> && step.to == "treasury/" + x.key;
+}
+
+/// The treasury refused a fine, or a team's first report is lost. `audit_treasury` finds later
+/// ones.
+void audit_unbooked_fines(const stored_pyramid& x,
+                          const std::function<bool(const std::string&)>& is_in_transit,
+                          pyramid_audit& out) {
+  for (const auto& step : *x.open)
+    if (LedgerReport report; is_report_to_treasury(x, step) && !step.dead_letter.empty()
+                             && report.ParseFromString(step.body) && report.has_fine())
+      out.problems.push_back(fmt::format(
+        "A fine of {} for {} was never booked in its club's account. It is the dead letter {}.",
+        units(report.fine().amount().minor_units(), report.fine().amount().currency()),
+        report.team(), step.dead_letter));
+  auto unheard = x.reporting_teams;
+  for (const auto& team : x.treasury.records().teams())
+    if (team.reported())
+      unheard.erase(team.team());
+  for (const auto& team : unheard)
+    for (const auto& total : x.teams.at(team).totals())
+      if (total.kind() == "fine" && total.amount().minor_units() != 0 && !is_in_transit(team))
+        out.problems.push_back(
+          fmt::format("Fines of {} for {} were never booked in its club's account.",
+                      units(-total.amount().minor_units(), total.amount().currency()), team));
+}
+
 void audit_money(const stored_pyramid& x, pyramid_audit& out) {
   for (auto& [key, team] : x.teams)
     audit_ledger(key, team, out);
@@ -434,9 +467,14 @@ void audit_money(const stored_pyramid& x, pyramid_audit& out) {
   add_payments_under_way(x, out);
   const auto is_in_transit = [&x](const std::string& team) {
     return waits_for<LedgerPost>(x, x.team_address(team))
-           || waits_for<LedgerReport>(x, "treasury/" + x.key);
+           || std::ranges::any_of(*x.open, [&](const nodes::open_step& step) {
+                return is_report_to_treasury(x, step) && step.from == x.team_address(team);
+              });
   };
+  audit_unbooked_fines(x, is_in_transit, out);
   audit_treasury(x.treasury.records(), x.teams, is_in_transit, out.problems);
+  for (const auto& sum : x.treasury.records().brought_forward())
+    out.money[sum.currency()].owed_by_clubs += sum.amount();
   for (const auto& entry : x.treasury.records().entries())
     out.money[entry.currency()].owed_by_clubs += actors::entry_amount(entry);
   for (auto& [currency, money] : out.money)

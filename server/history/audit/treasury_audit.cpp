@@ -15,9 +15,10 @@ namespace touchline::server {
 namespace {
 
 bool is_valid_reversal(const MoneyEntry& entry, const Treasury& records) {
-  if (std::cmp_greater(entry.reverses(), records.entries_size()))
+  const auto* found = actors::find_entry(records, entry.reverses());
+  if (!found)
     return false;
-  const auto& original = records.entries(static_cast<int>(entry.reverses()) - 1);
+  const auto& original = *found;
   if (entry.partial())
     return original.kind() == MoneyEntry::WRITE_OFF
            && std::ranges::all_of(entry.parts(), [&original](const auto& x) {
@@ -68,6 +69,9 @@ void audit_treasury(const Treasury& records, const std::map<std::string, TeamDet
       for (const auto& part : entry.parts())
         sums[{part.team(), kind, entry.currency()}] += part.amount();
   }
+  for (const auto& x : records.brought_forward())
+    if (const auto kind = actors::ledger_kind_of(x.kind()); !kind.empty())
+      sums[{x.team(), kind, x.currency()}] += x.amount();
   audit_write_offs(records, problems);
   std::set<std::string> reported;
   for (const auto& team : records.teams())

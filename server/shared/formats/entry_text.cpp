@@ -18,11 +18,25 @@ phrase offence_against(FineCause::Offence offence, const phrase_parameter& oppon
   return phrase("money.cards", "Cards against {opponents}", {opponents});
 }
 
+phrase offence_on_date(const FineCause& cause, const std::string& opponents) {
+  auto what = offence_against(cause.offence(), {"opponents", opponents});
+  if (cause.date().empty())
+    return what;
+  return phrase("money.with-date", "{what}, {date, date}",
+                {{"what", what}, {"date", cause.date()}});
+}
+
+phrase_parameter document_of_entry(uint32_t number, const Treasury& records) {
+  const auto* entry = actors::find_entry(records, number);
+  return {"document", entry ? entry->document() : std::string{}};
+}
+
 } // namespace
 
 const MoneyEntry& original_entry(const MoneyEntry& entry, const Treasury& records) {
-  const auto number = entry.reverses() == 0 ? entry.entry() : entry.reverses();
-  return records.entries(static_cast<int>(number) - 1);
+  const auto* earlier
+    = actors::find_entry(records, entry.reverses() != 0 ? entry.reverses() : entry.applies_to());
+  return earlier && earlier->entry() < entry.entry() ? original_entry(*earlier, records) : entry;
 }
 
 phrase money_kind_text(MoneyEntry::Kind kind) {
@@ -39,42 +53,43 @@ phrase money_kind_text(MoneyEntry::Kind kind) {
       return phrase("money.write-off", "Write-off");
     case MoneyEntry::EARLIER_FINES:
       return phrase("money.earlier-fines", "Fines brought forward");
+    case MoneyEntry::CREDIT_MOVED:
+      return phrase("money.credit-moved", "Credit moved between teams");
     default:
       return phrase("money.carried", "Balance moved between leagues");
   }
 }
 
 phrase offence_text(const FineCause& cause, const actors::club_accounts& accounts) {
-  auto what = offence_against(cause.offence(), {"opponents", accounts.name_of(cause.other_team())});
-  if (cause.date().empty())
-    return what;
-  return phrase("money.with-date", "{what}, {date, date}",
-                {{"what", what}, {"date", cause.date()}});
+  return offence_on_date(cause, accounts.name_of(cause.other_team()));
 }
 
 phrase money_entry_text(const MoneyEntry& entry, const Treasury& records,
                         const actors::club_accounts& accounts) {
-  if (const auto number = static_cast<int>(entry.reinstates()); number != 0)
+  if (entry.kind() == MoneyEntry::CREDIT_MOVED)
+    return money_kind_text(entry.kind());
+  if (entry.reinstates() != 0)
     return phrase("money.reinstatement", "Reinstatement of {document}",
-                  {{"document", records.entries(number - 1).document()}});
+                  {document_of_entry(entry.reinstates(), records)});
   if (entry.partial())
     return phrase("money.partial-reversal", "Partial reversal of {document}",
-                  {{"document", original_entry(entry, records).document()}});
+                  {document_of_entry(entry.reverses(), records)});
   if (entry.reverses() != 0)
     return with_detail(phrase("money.reversal", "Reversal of {document}",
-                              {{"document", original_entry(entry, records).document()}}),
+                              {document_of_entry(entry.reverses(), records)}),
                        entry.title());
-  if (const auto* invoice = actors::find_entry(records, entry.applies_to());
-      invoice && actors::is_credit_note(entry))
+  if (actors::is_credit_note(entry))
     return with_detail(phrase("money.credit-note", "Credit note for {document}",
-                              {{"document", invoice->document()}}),
+                              {document_of_entry(entry.applies_to(), records)}),
                        entry.title());
   if (entry.kind() == MoneyEntry::FEE)
     return entry.title();
   const bool is_reduction = entry.kind() == MoneyEntry::FINE && actors::entry_amount(entry) < 0;
+  const auto& opponents = entry.has_heading() ? entry.heading().opponents()
+                                              : accounts.name_of(entry.cause().other_team());
   return with_detail(
     is_reduction ? phrase("money.fine-reduced", "Fine reduced") : money_kind_text(entry.kind()),
-    entry.has_cause() ? offence_text(entry.cause(), accounts) : phrase{entry.title()});
+    entry.has_cause() ? offence_on_date(entry.cause(), opponents) : phrase{entry.title()});
 }
 
 } // namespace touchline::server

@@ -6,7 +6,7 @@
 
 namespace touchline::server {
 
-/// The stored entry that `entry` reverses, or else the one with its number.
+/// The charge or payment that a reversal or credit note goes back to; otherwise the entry itself.
 const MoneyEntry& original_entry(const MoneyEntry& entry, const Treasury& records);
 
 /// "Fee", "Payment" and so on.

@@ -48,6 +48,10 @@ const rights = rowsOf(`
   charge.reduce        pyramid  -        -         -        all
   fine.decide          pyramid  -        -         -        all
   money.balances       pyramid  -        -         -        all
+  money.close          pyramid  -        -         -        all
+  money.renumber       pyramid  -        -         -        all
+  money.status         pyramid  -        -         -        all
+  money.undo           pyramid  -        -         -        all
   money.configure      pyramid  -        -         -        all
   money.open           pyramid  -        -         -        all
   money.remind         pyramid  -        -         -        all
@@ -437,7 +441,10 @@ function bodyOf(name, scope, n) {
     'charge.reduce': { team: scope.team },
     'fine.decide': {},
     'money.configure': { settings: { payment_days: n % 100 } },
+    'money.close': { date: '2001-01-01' },
     'money.open': {},
+    'money.renumber': {},
+    'money.undo': { batch: 999_999 },
     'money.remind': {},
     'money.reverse': {},
     'payment.record': { payments: [{ team: scope.team, amount: { minor_units: n, currency: 'EUR' } }] },
