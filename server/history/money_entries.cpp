@@ -6,6 +6,7 @@
 #include "messages/league/money/corrections.hpp"
 #include "messages/league/money/treasury.hpp"
 #include "server/history/change_stream.hpp"
+#include "server/history/decision_entries.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -66,7 +67,7 @@ public:
     auto fact = closed.empty()
                   ? fact_of(numbers, entry.cause.message())
                   : history_fact{HistoryEntry::FINANCIAL_YEAR_CLOSED, nullptr, nullptr, {}, closed};
-    if (fact.kind == HistoryEntry::OTHER)
+    if (fact.kind == HistoryEntry::OTHER || is_decision_step(record.cause()))
       return;
     if (fact.after)
       track(entry, {entry.id, 0, 1});

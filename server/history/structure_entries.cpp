@@ -8,6 +8,7 @@
 #include "messages/league/competitions/seasons.hpp"
 #include "messages/league/pyramid.hpp"
 #include "server/history/change_stream.hpp"
+#include "server/history/decision_entries.hpp"
 
 #include <algorithm>
 #include <set>
@@ -292,7 +293,8 @@ private:
     in_record_ = is_last ? 0 : in_record_;
     if (!is_last)
       with_taken_teams_.insert(this->record().position());
-    this->note({Kind, std::exchange(items_[key], after), after, {}, key}, {.is_shown = is_last},
+    const auto is_shown = is_last && !is_decision_step(this->record().cause());
+    this->note({Kind, std::exchange(items_[key], after), after, {}, key}, {.is_shown = is_shown},
                compared_as<Item>([](Item x) {
                  x.clear_revision();
                  return x;

@@ -150,7 +150,7 @@ task<inverse_step> run_credit(decision_run& w, step_terms terms, DecisionStep st
     reversal.set_entry(credit.credit_note());
     const auto reversed = co_await w.call(reversal, no_timeout);
     // The treasurer has reversed it, or its invoice, in the meantime.
-    if (!reversed && reversed.error().code != CONFLICT)
+    if (!reversed && reversed.error().text.code() != "money.already-reversed")
       co_return tl::unexpected{reversed.error()};
     co_return reversed ? inverse : DecisionStep{};
   }

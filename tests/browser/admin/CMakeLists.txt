@@ -1,5 +1,6 @@
 # The pages for a league's secretary.
 touchline_browser_test(clubs_page_test clubs_test.mjs)
+touchline_browser_test(decisions_page_test decisions_page_test.mjs)
 touchline_browser_test(deletion_page_test deletion_page_test.mjs)
 touchline_browser_test(discipline_page_test discipline_page_test.mjs)
 touchline_browser_test(entries_page_test entries_test.mjs)

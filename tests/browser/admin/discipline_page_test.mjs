@@ -114,17 +114,17 @@ test('a player of another division is suspended and a team is fined', async () =
 test('two teams that play each other are merged, as the preview says', async () => {
   await record('mill.1', 'bay', 'cove', { home: 1, away: 1 });
   await open('discipline');
-  await tap('Merge two teams');
-  await submit({ staying: 'mill.1/bay', leaving: 'mill.1/cove', name: 'Dale' });
-  await sees('Another team is called Dale.');
+  await tap('Merge clubs or teams');
+  await submit({ leaving: 'mill.1/cove', staying: 'mill.1/bay', name: 'Dale' });
+  await sees('There is already a team called "Dale"');
   assert.deepEqual((await list()).rules.withdrawn, []);
   await page.fill('main [name=name]', 'Bay Cove');
   await sees('1 result will no longer count');
   await sees('9 remaining matches will be void');
-  await sees('Bay is renamed Bay Cove');
+  await sees('Bay play as Bay Cove from now on');
   await checkPage(page, 'discipline-merger-phone', { whole: true });
   await submit({});
-  await sees('Cove has withdrawn, and the merged team plays as Bay Cove.');
+  await sees('Cove merged with Bay.');
   const { fixtures, rules } = await list();
   assert.deepEqual([rules.withdrawn[0].team, fixtures.filter(x => x.state === 'VOID').length], ['cove', 9]);
   await eventually(async () => (await list()).teams.some(x => x.name === 'Bay Cove'), 'the new name');
@@ -143,10 +143,10 @@ test('History undoes a result in another division, and refuses an undo that is o
   await open('history');
   const spoken = new Date(date).toLocaleDateString('en-GB', { day: 'numeric', month: 'long', timeZone: 'UTC' });
   await sees(`Isle v Kirk was postponed from ${spoken}`);
-  await sees('Cove withdrew');
+  await sees('Cove merged with Bay');
   await checkPage(page, 'history-phone');
   await page.selectOption('main [name=division]', { label: 'Division One' });
-  await entry('Cove withdrew').waitFor({ state: 'detached' });
+  await entry('Cove merged with Bay').waitFor({ state: 'detached' });
   await undo('Glen v Holt finished 4–0');
   await entry('Glen v Holt finished 4–0').getByText('Undone').waitFor();
   assert.equal((await matchOf('mill.2', 'glen', 'holt')).score, undefined);

@@ -40,8 +40,9 @@ async function withdraw(taps, name) {
   await taps.tap('Teams');
   await taps.tap(`Edit ${name}`);
   await taps.tap('Withdraw from season');
-  await taps.tap('Withdraw team');
   await sees(taps.page, 'removed from the fixture list');
+  await taps.tap('Withdraw team');
+  await sees(taps.page, `${name} withdrew.`);
   await taps.tap('Teams');
 }
 

@@ -117,7 +117,7 @@ test('a player is suspended, and the suspension is lifted', async () => {
 test('a team is withdrawn', async () => {
   const match = (await matches()).filter(playedBy('abbey-vale')).find(isComing);
   const page = await secretary();
-  await open(page, 'Discipline', 'Withdraw a team');
+  await open(page, 'Discipline', 'Withdraw or expel a team');
   await fill(page, { Team: 'Abbey Vale', 'Their results so far': 'No longer count' });
   await read(page, 'What will happen');
   await press(page, 'Withdraw team');

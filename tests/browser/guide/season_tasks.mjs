@@ -77,7 +77,7 @@ test('the season is ended early, and a division is reopened and ended again', as
   const page = await secretary();
   // A team that has not played must be withdrawn first.
   for (const team of ['Canal Street', 'Elm Town']) {
-    await open(page, 'Discipline', 'Withdraw a team');
+    await open(page, 'Discipline', 'Withdraw or expel a team');
     await fill(page, { Team: team });
     await press(page, 'Withdraw team');
     await page.locator('.confirmation', { hasText: team }).waitFor();

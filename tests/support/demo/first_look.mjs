@@ -50,7 +50,7 @@ test('the secretary has the menu that the guide describes, and work to do', asyn
   await sees(page, 'Who owes what');
   await open(page, 'Discipline');
   await sees(page, '3 points deducted');
-  await read(page, 'Issue a fine', 'Merge two teams');
+  await read(page, 'Issue a fine', 'Merge clubs or teams');
   await picture(page, 'discipline');
   await open(page, 'This week');
   await press(page, '4 items need attention');
