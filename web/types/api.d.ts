@@ -63,6 +63,11 @@ declare namespace Api {
         over: number;
         under: number;
     };
+    type AgreedChange = {
+        leaves: boolean;
+        name: string;
+        team: string;
+    };
     type AlertCancellation = {
         removed: boolean;
     };
@@ -141,9 +146,12 @@ declare namespace Api {
         date: string;
         document: string;
         line: number;
-        outcome: "UNMATCHED" | "BY_REFERENCE" | "BY_NAME" | "BY_AMOUNT" | "RECORDED" | "POSSIBLY_RECORDED" | "MORE_THAN_OWED" | "OTHER_NAME";
+        outcome: "UNMATCHED" | "BY_REFERENCE" | "BY_NAME" | "BY_AMOUNT" | "RECORDED" | "POSSIBLY_RECORDED" | "MORE_THAN_OWED" | "OTHER_NAME" | "REVERSED" | "PARTLY_RECORDED" | "BY_SPELLING";
+        reversal: string;
         team: string;
+        teams: string[];
         text: string;
+        unrecorded: Money;
     };
     type BankMatches_Note = {
         phrase: string;
@@ -232,11 +240,20 @@ declare namespace Api {
         from: string;
         pitch: string;
         reason: string;
+        times: ClosureTimes;
         to: string;
     };
     type ClosedGround = {
         days: ClosedDays[];
         team: string;
+    };
+    type ClosedYear = {
+        archived: number;
+        date: string;
+    };
+    type ClosureTimes = {
+        from_time: string;
+        weekdays: number[];
     };
     type Club = {
         club: string;
@@ -256,8 +273,10 @@ declare namespace Api {
         teams: DirectoryTeam[];
     };
     type ClubBalances = {
+        closed_years: string[];
         clubs: ClubBalance[];
         currencies: string[];
+        currencies_to_check: string[];
         currency: string;
         date: string;
         needs_opening: boolean;
@@ -279,17 +298,24 @@ declare namespace Api {
     };
     type ClubStatement = {
         bank_details: string;
+        closed_until: string;
         club: ClubBalance;
         currencies: string[];
         currency: string;
         date: string;
+        earlier: ClubStatement_Line[];
+        letterheads: Letterhead[];
         lines: ClubStatement_Line[];
+        opening: string | number;
         payment_link: string;
     };
     type ClubStatement_Line = {
         amount: string | number;
         balance: string | number;
+        batch_size: number;
         entry: MoneyEntry;
+        is_extract: boolean;
+        other_parts: MoneyEntry_Part[];
         phrase: string;
         text: string;
         unpaid: string | number;
@@ -697,6 +723,7 @@ declare namespace Api {
         final_rules: TieRules;
         keep_apart: Group[];
         keep_apart_until: number;
+        places: number;
         plate: boolean;
         plate_first_match_only: boolean;
         preliminary_round: boolean;
@@ -790,10 +817,120 @@ declare namespace Api {
         end: string;
         reason: string;
         start: string;
+        times: ClosureTimes;
     };
     type Decider = {
         loser: string;
         winner: string;
+    };
+    type DecisionConsequences = {
+        asks_access: boolean;
+        asks_results: boolean;
+        asks_when: boolean;
+        end_access: boolean;
+        fees: DecisionConsequences_Fee[];
+        last_season: string;
+        notes: DecisionConsequences_Note[];
+        plan: DecisionPlan;
+        results_stand: boolean;
+    };
+    type DecisionConsequences_Fee = {
+        amount: Money;
+        entry: number;
+        reduction: string | number;
+        team: string;
+        title: string;
+        unpaid: string | number;
+    };
+    type DecisionConsequences_Note = {
+        area: "COMPETITIONS" | "PROMOTION" | "ENTRIES" | "MONEY" | "PEOPLE" | "CLUBS";
+        is_warning: boolean;
+        phrase: string;
+        text: string;
+    };
+    type DecisionPlan = {
+        from_next_season: boolean;
+        kind: "WITHDRAWS" | "FOLDS" | "EXPELLED" | "MERGES" | "ENTRY_CANCELLED";
+        name: string;
+        other_name: string;
+        reason: string;
+        steps: DecisionStep[];
+        team: string;
+    };
+    type DecisionStep = {
+        agreement: DecisionStep_NextSeason;
+        balance: DecisionStep_Balance;
+        club_move: DecisionStep_ClubMove;
+        club_removal: DecisionStep_ClubRemoval;
+        credit: DecisionStep_Credit;
+        cup_place: DecisionStep_CupPlace;
+        entry: DecisionStep_Entry;
+        official: OfficialChange;
+        registration: DecisionStep_Registration;
+        renaming: DecisionStep_Renaming;
+        rollover: DecisionStep_Rollover;
+        undoes: boolean;
+        withdrawal: DecisionStep_Withdrawal;
+    };
+    type DecisionStep_Balance = {
+        team: string;
+        to_team: string;
+    };
+    type DecisionStep_ClubMove = {
+        club: string;
+        from_club: string;
+        officials: string[];
+        teams: string[];
+    };
+    type DecisionStep_ClubRemoval = {
+        club: string;
+        name: string;
+        teams: string[];
+    };
+    type DecisionStep_Credit = {
+        amount: Money;
+        credit_note: number;
+        entry: number;
+        team: string;
+    };
+    type DecisionStep_CupPlace = {
+        league: string;
+        listed: TeamRef;
+        season: string;
+        team: string;
+    };
+    type DecisionStep_Entry = {
+        form: number;
+        team: string;
+    };
+    type DecisionStep_NextSeason = {
+        change: AgreedChange;
+        league: string;
+        season: string;
+    };
+    type DecisionStep_Registration = {
+        league: string;
+        season: string;
+        team: string;
+    };
+    type DecisionStep_Renaming = {
+        club: string;
+        earlier_name: string;
+        league: string;
+        name: string;
+        team: string;
+    };
+    type DecisionStep_Rollover = {
+        fingerprint: string;
+        season: string;
+    };
+    type DecisionStep_Withdrawal = {
+        date: string;
+        league: string;
+        reinstatement: TeamReinstate;
+        results_stand: boolean;
+        season: string;
+        team: string;
     };
     type Deduction = {
         points: number;
@@ -844,6 +981,7 @@ declare namespace Api {
         person: string;
     };
     type DirectoryTeam = {
+        awaits_season: boolean;
         club: string;
         club_name: string;
         guest: boolean;
@@ -875,6 +1013,17 @@ declare namespace Api {
         fixtures: Fixture[];
         league: string;
         meetings: number;
+    };
+    type DocumentHeading = {
+        club: string;
+        club_name: string;
+        letterhead: number;
+        opponents: string;
+    };
+    type DocumentNumbers = {
+        adjustment: number;
+        invoice: number;
+        receipt: number;
     };
     type Draft = {
         contradiction: Draft_Rule[];
@@ -982,6 +1131,15 @@ declare namespace Api {
         running: number;
         waiting_for_rate: number;
     };
+    type EnteredTeam = {
+        application: string;
+        cancelled: boolean;
+        form: number;
+        name: string;
+        payment: "NO_FEE" | "UNPAID" | "PART_PAID" | "PAID";
+        team: string;
+        unpaid: Money;
+    };
     type EntryApplication = {
         applicant: Applicant;
         application: string;
@@ -994,7 +1152,7 @@ declare namespace Api {
         pyramid: string;
         reason: string;
         stadium: string;
-        stage: "UNCONFIRMED" | "PENDING" | "WAITING" | "UNFINISHED" | "APPROVED" | "REJECTED" | "WITHDRAWN" | "EXPIRED";
+        stage: "UNCONFIRMED" | "PENDING" | "WAITING" | "UNFINISHED" | "APPROVED" | "REJECTED" | "WITHDRAWN" | "EXPIRED" | "CANCELLED";
         team_name: string;
         title: string;
     };
@@ -1022,6 +1180,7 @@ declare namespace Api {
         applications: EntryApplication[];
         forms: EntryForm[];
         sends_email: boolean;
+        teams: EnteredTeam[];
     };
     type EntryTerms = {
         capacity: number;
@@ -1397,7 +1556,7 @@ declare namespace Api {
         details: string[];
         from: string;
         id: string;
-        kind: "OTHER" | "FIXTURES_CREATED" | "RESULT_ENTERED" | "RESULT_CORRECTED" | "RESULT_REMOVED" | "MATCH_ADDED" | "MATCH_REMOVED" | "MATCH_POSTPONED" | "MATCH_ABANDONED" | "MATCH_VOIDED" | "MATCH_MOVED" | "MATCH_REVERSED" | "MATCH_RELOCATED" | "MATCH_ROUND_CHANGED" | "MATCH_CHANGED" | "MATCHES_CHANGED" | "PLAY_OFF_DRAWN" | "REQUEST_MADE" | "REQUEST_ANSWERED" | "POINTS_ADJUSTED" | "ADJUSTMENT_REMOVED" | "TEAM_ENTERED" | "TEAM_WITHDRAWN" | "WITHDRAWAL_CANCELLED" | "TEAMS_MERGED" | "MERGER_CANCELLED" | "TEAM_RELEGATED" | "TEAM_RENAMED" | "DIVISION_RENAMED" | "DIVISION_SPLIT" | "RULES_CHANGED" | "SEASON_ENDED_EARLY" | "EARLY_END_CANCELLED" | "SEASON_COMPLETED" | "SEASON_RESUMED" | "SEASON_END_CORRECTED" | "SEASON_SUCCEEDED" | "SEASON_REMOVED" | "DECISION_UNDONE" | "FILE_IMPORTED" | "IMPORT_UNDONE" | "CUP_CREATED" | "CUP_CHANGED" | "CUP_ROUND_CHANGED" | "CUP_ROUND_DRAWN" | "CUP_DRAW_CANCELLED" | "TEAM" | "SQUAD_RULES" | "PLAYER" | "FINE" | "TRANSFER" | "SPONSOR" | "ACCOUNT" | "INVITATION" | "SITE" | "HIDDEN_PERSON" | "DESK_RULES" | "SUSPENSION" | "LEAGUE" | "CLUB" | "GROUND" | "CALENDAR" | "TEAM_MOVE" | "ROLLOVER" | "LEAGUE_JOINED" | "ROLLOVER_UNDONE" | "AVAILABILITY" | "REGISTRATION" | "NOTICE" | "LEGAL_TEXTS" | "PERSON_MERGED" | "PEOPLE_DISTINGUISHED";
+        kind: "OTHER" | "FIXTURES_CREATED" | "RESULT_ENTERED" | "RESULT_CORRECTED" | "RESULT_REMOVED" | "MATCH_ADDED" | "MATCH_REMOVED" | "MATCH_POSTPONED" | "MATCH_ABANDONED" | "MATCH_VOIDED" | "MATCH_MOVED" | "MATCH_REVERSED" | "MATCH_RELOCATED" | "MATCH_ROUND_CHANGED" | "MATCH_CHANGED" | "MATCHES_CHANGED" | "PLAY_OFF_DRAWN" | "REQUEST_MADE" | "REQUEST_ANSWERED" | "POINTS_ADJUSTED" | "ADJUSTMENT_REMOVED" | "TEAM_ENTERED" | "TEAM_WITHDRAWN" | "WITHDRAWAL_CANCELLED" | "TEAMS_MERGED" | "MERGER_CANCELLED" | "TEAM_RELEGATED" | "TEAM_RENAMED" | "DIVISION_RENAMED" | "DIVISION_SPLIT" | "RULES_CHANGED" | "SEASON_ENDED_EARLY" | "EARLY_END_CANCELLED" | "SEASON_COMPLETED" | "SEASON_RESUMED" | "SEASON_END_CORRECTED" | "SEASON_SUCCEEDED" | "SEASON_REMOVED" | "DECISION_UNDONE" | "FILE_IMPORTED" | "IMPORT_UNDONE" | "CUP_CREATED" | "CUP_CHANGED" | "CUP_ROUND_CHANGED" | "CUP_ROUND_DRAWN" | "CUP_DRAW_CANCELLED" | "TEAM" | "SQUAD_RULES" | "PLAYER" | "FINE" | "TRANSFER" | "SPONSOR" | "ACCOUNT" | "INVITATION" | "SITE" | "HIDDEN_PERSON" | "DESK_RULES" | "SUSPENSION" | "LEAGUE" | "CLUB" | "GROUND" | "CALENDAR" | "TEAM_MOVE" | "ROLLOVER" | "LEAGUE_JOINED" | "ROLLOVER_UNDONE" | "AVAILABILITY" | "REGISTRATION" | "NOTICE" | "LEGAL_TEXTS" | "PERSON_MERGED" | "PEOPLE_DISTINGUISHED" | "FEE" | "PAYMENT" | "CREDIT_NOTE" | "FINANCIAL_YEAR_CLOSED" | "TEAM_DECISION";
         leagues: string[];
         matches: ChangedMatch[];
         message: string;
@@ -1866,6 +2025,12 @@ declare namespace Api {
         privacy_notice: string;
         revision: number;
     };
+    type Letterhead = {
+        address: string;
+        league_name: string;
+        letterhead: number;
+        tax_note: string;
+    };
     type LineUp = {
         number: number;
         players: LinedPlayer[];
@@ -2099,7 +2264,9 @@ declare namespace Api {
         skipped: number;
     };
     type MoneyEntry = {
+        applies_to: number;
         bank_line: string;
+        batch: number;
         cause: FineCause;
         currency: string;
         date: string;
@@ -2107,8 +2274,10 @@ declare namespace Api {
         due: string;
         entry: number;
         fine_id: number;
+        fixed_decimals: boolean;
         follows: number;
-        kind: "KIND_UNSPECIFIED" | "FEE" | "FINE" | "PAYMENT" | "REFUND" | "WRITE_OFF" | "EARLIER_FINES" | "CARRIED";
+        heading: DocumentHeading;
+        kind: "KIND_UNSPECIFIED" | "FEE" | "FINE" | "PAYMENT" | "REFUND" | "WRITE_OFF" | "EARLIER_FINES" | "CARRIED" | "CREDIT_MOVED";
         partial: boolean;
         parts: MoneyEntry_Part[];
         reinstates: number;
@@ -2130,11 +2299,19 @@ declare namespace Api {
         entry: number;
     };
     type MoneySettings = {
+        address: string;
+        amounts_checked: boolean;
         bank_details: string;
         currency: string;
         payment_days: number;
         payment_link: string;
         reminder_days: number;
+        tax_note: string;
+    };
+    type MoneyStatus = {
+        next_numbers: DocumentNumbers;
+        numbers_in_doubt: boolean;
+        percent_full: number;
     };
     type MoneySummary = {
         clubs: MoneySummary_Totals[];
@@ -2204,6 +2381,12 @@ declare namespace Api {
         next: number;
         notices: Notice[];
     };
+    type OfficialChange = {
+        account: string;
+        kind: "NO_CHANGE" | "ADD_TEAM" | "REMOVE_TEAM" | "END_ACCESS" | "RESTORE_ACCESS";
+        league: string;
+        team: string;
+    };
     type OwnPhone = {
         phone: string;
     };
@@ -2233,7 +2416,8 @@ declare namespace Api {
         bank_line: string;
         by_due_date: boolean;
         date: string;
-        kind: "KIND_UNSPECIFIED" | "FEE" | "FINE" | "PAYMENT" | "REFUND" | "WRITE_OFF" | "EARLIER_FINES" | "CARRIED";
+        entry: number;
+        kind: "KIND_UNSPECIFIED" | "FEE" | "FINE" | "PAYMENT" | "REFUND" | "WRITE_OFF" | "EARLIER_FINES" | "CARRIED" | "CREDIT_MOVED";
         team: string;
         title: string;
     };
@@ -2839,6 +3023,7 @@ declare namespace Api {
         meetings: number;
         points_halved: boolean;
         rounded_up: boolean;
+        section_results_only: boolean;
         sizes: number[];
         start: string;
     };
@@ -2920,6 +3105,37 @@ declare namespace Api {
         league: string;
         number: number;
     };
+    type TeamDecisionPreview = {
+        club: string;
+        club_name: string;
+        end_access: boolean;
+        form: number;
+        from_last_season: boolean;
+        from_next_season: boolean;
+        kind: "WITHDRAWS" | "FOLDS" | "EXPELLED" | "MERGES" | "ENTRY_CANCELLED";
+        merged_teams: TeamDecisionPreview_TeamPair[];
+        pyramid: string;
+        reason: string;
+        reductions: TeamDecisionPreview_Reduction[];
+        results_stand: boolean;
+        team: string;
+        to_club: string;
+    };
+    type TeamDecisionPreview_Reduction = {
+        entry: number;
+        minor_units: string | number;
+        team: string;
+    };
+    type TeamDecisionPreview_TeamPair = {
+        name: string;
+        team: string;
+        to_team: string;
+    };
+    type TeamDecisionResult = {
+        decision: number;
+        phrase: string;
+        text: string;
+    };
     type TeamDetails = {
         balances: Money[];
         fixtures: Fixture[];
@@ -2973,6 +3189,15 @@ declare namespace Api {
         name: string;
         players: number;
         revision: number;
+        team: string;
+    };
+    type TeamReinstate = {
+        confirm: boolean;
+        league: string;
+        matches: Fixture[];
+        preview: boolean;
+        ruling: number;
+        season: string;
         team: string;
     };
     type TeamStats = {
@@ -3589,9 +3814,11 @@ declare namespace Api {
         };
         "PATCH /v1/leagues/{}/seasons/{}/cup": {
             request: {
+                add_teams: TeamRef[];
                 confirm: boolean;
                 format: CupFormat;
                 preview: boolean;
+                remove_teams: string[];
                 revision: number;
                 teams: TeamRef[];
             };
@@ -4174,6 +4401,7 @@ declare namespace Api {
         };
         "POST /v1/leagues/{}/teams": {
             request: {
+                after_season: string;
                 balance: Money;
                 name: string;
                 short_name: string;
@@ -4575,8 +4803,23 @@ declare namespace Api {
                 amount: Money;
                 date: string;
                 due: string;
+                on_repeat: "CHARGE_AGAIN" | "ASK" | "SKIP";
                 teams: string[];
                 title: string;
+            };
+            reply: MoneyEntries;
+        };
+        "POST /v1/pyramids/{}/money/closed-years": {
+            request: {
+                date: string;
+            };
+            reply: ClosedYear;
+        };
+        "POST /v1/pyramids/{}/money/entries/{}/credit-notes": {
+            request: {
+                amount: Money;
+                reason: string;
+                team: string;
             };
             reply: MoneyEntries;
         };
@@ -4592,6 +4835,12 @@ declare namespace Api {
                 issue: number[];
             };
             reply: MoneyEntries;
+        };
+        "PUT /v1/pyramids/{}/money/numbers": {
+            request: {
+                next_numbers: DocumentNumbers;
+            };
+            reply: DocumentNumbers;
         };
         "POST /v1/pyramids/{}/money/opening": {
             request: Record<string, any>;
@@ -4610,11 +4859,23 @@ declare namespace Api {
             };
             reply: Reminders;
         };
+        "POST /v1/pyramids/{}/money/reversals": {
+            request: {
+                batch: number;
+                entries: number[];
+                reason: string;
+            };
+            reply: MoneyEntries;
+        };
         "PATCH /v1/pyramids/{}/money/settings": {
             request: {
                 settings: MoneySettings;
             };
             reply: MoneySettings;
+        };
+        "GET /v1/pyramids/{}/money/status": {
+            request: Record<string, any>;
+            reply: MoneyStatus;
         };
         "GET /v1/pyramids/{}/money/summary": {
             request: Record<string, any>;
@@ -4823,6 +5084,23 @@ declare namespace Api {
                 reason: string;
             };
             reply: LeagueHosting;
+        };
+        "POST /v1/pyramids/{}/team-decisions": {
+            request: {
+                plan: DecisionPlan;
+            };
+            reply: TeamDecisionResult;
+        };
+        "POST /v1/pyramids/{}/team-decisions/preview": {
+            request: TeamDecisionPreview;
+            reply: DecisionConsequences;
+        };
+        "POST /v1/pyramids/{}/team-decisions/{}/undo": {
+            request: {
+                confirm: boolean;
+                team: string;
+            };
+            reply: TeamDecisionResult;
         };
         "GET /v1/pyramids/{}/usage": {
             request: Record<string, any>;
