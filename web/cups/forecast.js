@@ -34,6 +34,7 @@ export function Forecast({ cup }) {
     const bracket = linkButton(texts.frame.bracket, toLeague(cup, 'table'));
     return empty(words.over(teamName(cup, cup.winner)), words.overHelp, bracket);
   }
+  if (cup.format.places > cup.teams.length) return empty(words.notYet, words.notYetHelp);
   const source = read(`${leaguePath(cup)}cup/forecast`);
   const missing = instead(source, forecastTexts.theForecast, 12);
   if (missing) return missing;

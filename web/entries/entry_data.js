@@ -1,14 +1,21 @@
 // The reads and commands of entry forms, for people who are signed in.
 import { expire, read, refresh } from '../components/data.js';
+import { toLeague } from '../shared/route.js';
 import { pyramidPath } from '../signed_in/league_season.js';
 
 /** @param {import('../signed_in/league_season.js').Where} where */
 export const readEntries = where => read(`${pyramidPath(where)}entries`);
 
+/**
+ * The address of the editor for a cup's new form.
+ * @param {import('../signed_in/league_season.js').Where} cup
+ */
+export const toNewEntryForm = cup => toLeague(cup, 'entries', 'new');
+
 /** @param {string} pyramid */
 export const readRenewals = pyramid => read(`/v1/pyramids/${encodeURIComponent(pyramid)}/renewals`);
 
-/** @param {Api.EntryApplication} entry */
+/** @param {{stage: string}} entry */
 export const awaitsDecision = ({ stage }) => stage === 'PENDING' || stage === 'UNFINISHED';
 
 /**

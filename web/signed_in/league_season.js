@@ -62,12 +62,14 @@ export const competitionsOf = season =>
   season.divisions.map(entry => {
     const { league, name } = entry.division;
     const teams = entry.list?.teams ?? [];
+    // A cup's list keeps the teams that were taken out of it.
+    const entrants = entry.list?.cup?.format?.rounds.flatMap(x => x.entrants);
     return {
       where: { league: entry.list?.league || league, season: season.season },
       name: name || leagueEntry(league)?.name || league,
       isCup: Boolean(entry.division.cup),
       entry,
-      teams: teams.filter(x => !entry.list.rules?.moved?.includes(x.team)),
+      teams: teams.filter(x => entrants?.includes(x.team) ?? !entry.list.rules?.moved?.includes(x.team)),
       fixtures: entry.list?.fixtures ?? [],
       names: new Map(teams.map(x => [x.team, x.name]))
     };

@@ -104,6 +104,26 @@ describe('cups', () => {
     assert.deepEqual([...new Set(dates.filter(isFree))].sort(), dates);
   });
 
+  it('cup dates more than a year ahead are all used, and a midweek tie is in the evening', async () => {
+    const page = await secretary();
+    const proposed = await page.evaluate(async () => {
+      const { kickOffOn, proposeDates } = await import('/page/cups/admin/cup_dates.js');
+      const wednesdays = ['2027-11-10', '2028-01-26', '2028-02-23', '2028-03-29'];
+      const calendar = {
+        ...{ start: '2027-09-05', end: '2028-04-30', closed: [], midweek: [] },
+        days: [{ weekday: 7, kick_offs: ['10:30'] }],
+        cup_dates: wednesdays.map(start => ({ start }))
+      };
+      const played = [{ date: '2027-09-08', time: '18:45' }];
+      return [
+        proposeDates({ calendar, taken: [], matches: [], after: '2027-01-09' }, 4).join() === wednesdays.join(),
+        ...['2027-11-10', '2027-11-13', '2027-11-14'].map(x => kickOffOn(calendar, [], x)),
+        kickOffOn(calendar, played, '2027-11-10')
+      ];
+    });
+    assert.deepEqual(proposed, [true, '19:00', '10:30', '10:30', '18:45']);
+  });
+
   it('a new cup takes the reserved dates, with late entrants and a club’s teams kept apart', async () => {
     const reserved = [200, 207, 214, 221, 228, 235, 242].map(inDays);
     let page = await secretary();

@@ -1,15 +1,18 @@
 // The tasks in docs/guide/entries.md. They need email, so they have their own server.
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { after, afterEach, before, describe, it } from 'node:test';
 import { checkPage, RealBrowser, sizes } from '../../support/browser/real_browser.mjs';
 import { sees } from '../../support/browser/secretary.mjs';
+import { Taps } from '../../support/browser/taps.mjs';
 import { beside, fill, open, press, read } from '../../support/demo/reader.mjs';
-import { refOf } from '../../support/league/club_league.mjs';
+import { becomes, refOf } from '../../support/league/club_league.mjs';
 import { EntryLeague } from '../../support/league/entry_league.mjs';
 import { last } from '../../support/league/finished_league.mjs';
 import { HostingSite } from '../../support/league/hosting_site.mjs';
 import { addAccount } from '../../support/league/old_leagues.mjs';
 
+const site = new HostingSite();
+const browser = new RealBrowser();
 const division = `/league/vale.1/${last}`;
 const check = (page, name) => checkPage(page, `entries-${name}`, { whole: true });
 
@@ -72,20 +75,17 @@ async function enterCup(league, admin) {
   assert.ok((await league.must('GET', cup)).teams.some(x => x.team === 'yew-athletic'));
 }
 
-test('teams apply, clubs answer, and the rollover starts from both', async t => {
-  const browser = new RealBrowser();
-  t.after(() => browser.stop());
-  const [site] = await Promise.all([HostingSite.open(t), browser.start()]);
-  const league = await EntryLeague.create(site, 'vale');
-  const visit = async (address, account, options = { viewport: sizes.phone }) => {
-    const page = await browser.open(options);
-    page.expectsRefusals = true;
-    const holder = JSON.stringify({ account, token: site.tokens[account] });
-    if (account) await page.addInitScript(x => sessionStorage.setItem('touchline.token', x), holder);
-    await page.goto(site.base + address);
-    return page;
-  };
+async function visit(address, account, options = { viewport: sizes.phone }) {
+  const page = await browser.open(options);
+  page.expectsRefusals = true;
+  const holder = JSON.stringify({ account, token: site.tokens[account] });
+  if (account) await page.addInitScript(x => sessionStorage.setItem('touchline.token', x), holder);
+  await page.goto(site.base + address);
+  return page;
+}
 
+async function applyAndRenew() {
+  const league = await EntryLeague.create(site, 'vale');
   const admin = await visit(`${division}/weekend`, league.admin);
   await openForms(admin);
   // The league is still private.
@@ -114,5 +114,105 @@ test('teams apply, clubs answer, and the rollover starts from both', async t => 
   const desktop = await visit(`${division}/entries`, league.admin, { locale: 'de-DE' });
   await sees(desktop, 'Neuer Name: Kingsley Town');
   await check(desktop, 'desktop');
-  assert.deepEqual(browser.watched.complaints, []);
+}
+
+/** Taps a button that the guide names. */
+async function tapLabel(taps, label, within = taps.page) {
+  await read(within, label);
+  await taps.tap(label, within);
+}
+
+async function startWithPlaces(taps) {
+  await taps.tap('More');
+  await taps.tap(/^Cups/u);
+  await taps.tap('Start a tournament');
+  await taps.fill('Tournament name', 'Summer Sixes');
+  await read(taps.page, 'Places (optional)');
+  await taps.fill('places', 16);
+  await taps.fill('Date', '2099-06-06');
+  await taps.choose('players', 'Adults');
+  await sees(taps.page, '16 teams and 31 matches');
+  await check(taps.page, 'places');
+  await taps.tap('Create tournament');
+  await taps.fill('amount', 40);
+  await check(taps.page, 'tournament-form');
+  await taps.tap('Open form');
+  await sees(taps.page, 'Places taken: 0 of 16');
+  await taps.tap('Copy link');
+}
+
+async function approveAll(taps, count) {
+  await tapLabel(taps, `Approve all ${count}`);
+  await taps.tap(`Approve ${count} applications`);
+  await taps.page.getByText(`${count} applications were approved.`).waitFor({ timeout: 60000 });
+}
+
+async function fillTournament() {
+  const league = await EntryLeague.create(site, 'park');
+  await league.must('PATCH', '/v1/leagues/park.1/rules', { disclosure: { audience: 'EVERYBODY' } });
+  const page = await visit(`/league/park.1/${last}/weekend`, league.admin);
+  const taps = new Taps(page);
+  await startWithPlaces(taps);
+
+  const names = [...'ABCDEFGHIJKLMNOPQRST'].map(x => `Sixes ${x}`);
+  const keyOf = name => name.toLowerCase().replace(' ', '-');
+  const entries = [];
+  // One club enters two teams.
+  const details = i => (i < 2 ? { club_name: 'Twin FC', mail: 'twin@park.test' } : {});
+  for (const [i, name] of names.entries()) entries.push(await league.enter(name, details(i)));
+  await page.reload();
+  await approveAll(taps, 16);
+
+  const [partPayer, ...dropped] = names.slice(4, 7);
+  const payment = x => ({ team: keyOf(x), amount: { minor_units: x === partPayer ? 1500 : 4000, currency: 'GBP' } });
+  const payers = names.slice(0, 16).filter(x => !dropped.includes(x));
+  await league.must('POST', '/money/payments', { payments: payers.map(payment) });
+  await page.reload();
+  await sees(page, 'Paid: 13 of 16.');
+  await read(beside(page, names[0]), 'Paid');
+  await read(beside(page, partPayer), 'Part paid');
+  await read(beside(page, dropped[0]), 'Unpaid');
+  await check(page, 'payments');
+  for (const name of dropped) {
+    await read(beside(page, name), 'Cancel entry');
+    await taps.tap(`Cancel entry: ${name}`);
+    await taps.tap(page.locator('.panel [type=submit]'));
+    await read(beside(page, name), 'Cancelled');
+    await league.emailTo(league.mailOf(name), /has cancelled the entry/u);
+  }
+  await approveAll(taps, 2);
+  for (const label of ['Go to the draw', 'Draw at random', 'Confirm draw']) await tapLabel(taps, label);
+  await sees(page, 'Draw saved');
+  taps.assertAtMost(40);
+
+  const playing = names.slice(0, 18).filter(x => !dropped.includes(x));
+  const { stages } = await league.must('GET', league.season.path(101, last, '/cup'));
+  assert.deepEqual(stages[0].groups.flatMap(x => x.teams.map(y => y.name)).sort(), playing);
+  assert.equal(stages.flatMap(x => [...x.groups, ...x.ties]).flatMap(x => x.matches).length, 31);
+  const debts = async () =>
+    (await league.must('GET', '/money')).clubs
+      .filter(x => Number(x.balance))
+      .map(x => `${x.name} ${x.balance}`)
+      .sort();
+  await becomes(debts, [`${partPayer} 2500`, `${names[16]} 4000`, `${names[17]} 4000`]);
+
+  const visitor = await visit('/league/park');
+  const listed = visitor.getByLabel('Find your team').locator('optgroup[label="Summer Sixes"] option');
+  await becomes(() => listed.allTextContents(), playing);
+  await visitor.goto(`${site.base}/#/entry/${entries[names.indexOf(dropped[0])].code}`);
+  await sees(visitor, 'The league has cancelled your entry.');
+  await check(await visit(`/league/park.1/${last}/entries`, league.admin, {}), 'tournament-desktop');
+}
+
+describe('entry forms', () => {
+  before(async () => {
+    site.node.settings = 'clock-trust-delay = 0s';
+    await Promise.all([site.start(), browser.start()]);
+    await site.addOperator();
+  });
+  afterEach(() => assert.deepEqual(browser.watched.complaints, []));
+  after(() => Promise.all([browser.stop(), site.stop()]));
+
+  it('teams apply, clubs answer, and the rollover starts from both', applyAndRenew);
+  it('a tournament is filled, two teams that have not paid are replaced, and it is drawn in 40 taps', fillTournament);
 });

@@ -72,8 +72,10 @@ test('an approval whose later step is refused can be finished', async () => {
   await addAccount(site, 'op', accountOf(elm), 'VIEWER');
   assert.equal(codeOf(await x.approve(elm)), 'entries.unfinished');
   assert.equal(await x.stages(), 'Elm UNFINISHED');
+  assert.equal(codeOf(await x.ask('DELETE', '/entry-forms/1')), 'entries.form-unfinished');
   await approved(x, elm, { without_account: true });
   assert.deepEqual([await clubsOf(x), await debtsOf(x)], [['Elm: elm (0)'], ['Elm 12000']]);
+  await x.must('DELETE', '/entry-forms/1');
 });
 
 test('approved teams enter a tournament, until it has been drawn', async () => {

@@ -6,9 +6,10 @@ import { send } from '../../signed_in/outbox.js';
 import { today } from '../../signed_in/weeks.js';
 import { go } from '../../shared/route.js';
 import { dayOfSeason } from '../../shared/words.js';
-import { cupPath, sizeOf, toCupAdmin } from './cup_data.js';
+import { cupPath, freePlaces, sizeOf } from './cup_data.js';
 import { kickOffOn, proposeDates } from './cup_dates.js';
 import { furtherOptions } from './cup_options.js';
+import { placesField, toNewCup } from './cup_places.js';
 import {
   askedAboutCup,
   cupKey,
@@ -88,17 +89,27 @@ export class CreateCupForm extends Component {
   }
 
   /**
+   * @param {Answers} answers
+   * @param {string} date
+   */
+  timeOn(answers, date) {
+    const { season, calendar } = this.props;
+    const matches = competitionsOf(season).flatMap(x => x.fixtures);
+    return answers.time ?? kickOffOn(calendar, matches, date);
+  }
+
+  /**
    * The cup.create. Without `cup`, its preview, which tells how many dates the rounds need.
    * @param {Answers} answers
    * @param {Api.Cup & {code: string, detail: string, field: string, status: number, title: string, type: string}} [cup]
    */
   creation(answers, cup) {
-    const { season, calendar } = this.props;
+    const { season } = this.props;
     const name = cup ? answers.name.trim() : words.example;
     const where = { league: cup ? this.keyOf(answers) : cupKey(season, ''), season: season.season };
     const entrants = this.entrants(answers);
     const format = formatOf(answers, entrants);
-    const timeOn = date => answers.time ?? kickOffOn(calendar, date);
+    const timeOn = date => this.timeOn(answers, date);
     const schedule = cup
       ? { format: withDates(/** @type {Api.CupFormat} */ (format), cup, this.dates(answers, cup), timeOn) }
       : { format, start: today() };
@@ -153,6 +164,8 @@ export class CreateCupForm extends Component {
         if (!own.includes(date)) return [];
         return own.length > 1 ? words.dateOfRound(stageName(stage), own.indexOf(date) + 1) : stageName(stage);
       });
+    const times = dates.map(x => this.timeOn(answers, x));
+    const hasOneTime = new Set(times).size === 1;
     const field = (date, i) =>
       textField({
         label: roundsOn(planned[i]).join(', '),
@@ -160,6 +173,7 @@ export class CreateCupForm extends Component {
         type: 'date',
         min: dates[i - 1],
         value: date,
+        note: !hasOneTime && date && times[i] && words.kickOff(times[i]),
         change: x => change({ dates: { ...answers.dates, [i]: x } })
       });
     return details(
@@ -174,7 +188,7 @@ export class CreateCupForm extends Component {
             label: texts.round.time,
             name: 'kick-off',
             type: 'time',
-            value: answers.time ?? kickOffOn(this.props.calendar, dates[0]),
+            value: hasOneTime ? times[0] : '',
             change: time => change({ time })
           })
         )
@@ -191,7 +205,7 @@ export class CreateCupForm extends Component {
     const rounds = cup.stages.filter(x => x.section === 'MAIN_DRAW').length;
     const dates = this.dates(answers, cup).filter(Boolean);
     const [from, to] = [...new Set([dates[0], dates.at(-1)])].filter(Boolean).map(dayOfSeason);
-    return words.summary(cup.teams.length, rounds, from, to, stageName(first), sizeOf(cup, first));
+    return words.summary(cup.teams.length + freePlaces(cup), rounds, from, to, stageName(first), sizeOf(cup, first));
   }
 
   render() {
@@ -203,7 +217,7 @@ export class CreateCupForm extends Component {
     const { cup } = this;
     return el(
       Form,
-      { save: () => this.save(), done: created => go(toCupAdmin(created)), submit: texts.create },
+      { save: () => this.save(), done: created => go(toNewCup(created)), submit: texts.create },
       textField({
         label: texts.name,
         name: 'name',
@@ -216,6 +230,7 @@ export class CreateCupForm extends Component {
         note: publishedName()
       }),
       cupTeamsField(this.listed, answers, change),
+      placesField(answers, change),
       ...whoPlaysFields(this.whoPlays(answers), this.state.edits.whoPlays, whoPlays => change({ whoPlays })),
       furtherOptions(answers, change, this.entrants(answers)),
       cup && datesOfCup(cup).length > 0 && this.dateFields(answers, change, cup),

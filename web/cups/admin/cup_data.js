@@ -20,11 +20,15 @@ export const toCupAdmin = where => toLeague(where, 'cups', 'manage');
 export const matchesOfStage = stage =>
   [...stage.ties, ...stage.groups].flatMap(x => x.matches).filter(x => x.number > 0);
 
+/** @param {Api.Cup} cup */
+export const freePlaces = cup => Math.max(0, cup.format.places - cup.teams.length);
+
 /**
  * The first round that is waiting for its draw and for nothing else.
  * @param {Api.Cup} cup
  */
-export const dueDraw = cup => cup.stages.find(x => x.ready_to_draw && x.teams.every(side => side.team || side.vacant));
+export const dueDraw = cup =>
+  cup.stages.find(x => x.ready_to_draw && !freePlaces(cup) && x.teams.every(side => side.team || side.vacant));
 
 /**
  * "3 ties, 13 byes" or "4 groups".
@@ -33,7 +37,8 @@ export const dueDraw = cup => cup.stages.find(x => x.ready_to_draw && x.teams.ev
  */
 export function sizeOf(cup, stage) {
   const { groups, ties } = roundOf(cup, stage);
-  return groups ? texts.round.groups(groups.count) : texts.round.ties(ties, stage.teams.length - 2 * ties);
+  const teams = stage.teams.length + (stage.stage === 1 ? freePlaces(cup) : 0);
+  return groups ? texts.round.groups(groups.count) : texts.round.ties(ties, teams - 2 * ties);
 }
 
 /**

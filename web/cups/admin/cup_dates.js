@@ -1,11 +1,15 @@
 // Proposes the dates of a new cup's rounds.
+import { grouped } from '../../fixtures/league_matches.js';
 import { isOpen } from '../../shared/match_rules.js';
 import { later } from '../../signed_in/weeks.js';
 import { weekdayOf } from '../../calendar/season_dates.js';
 
 const week = 7;
-/** How many days ahead dates are looked for. */
-const horizonDays = 400;
+/** How many days ahead dates are looked for. A cup can be planned a year before its season starts. */
+const horizonDays = 3 * 366;
+const saturday = 6;
+/** For a day on which the league has no kick-off time to go by. */
+const usualKickOffs = { weekend: '14:00', midweek: '19:00' };
 
 /**
  * @param {Api.DateRange[]} ranges
@@ -61,11 +65,26 @@ export function proposeDates({ calendar, taken, matches, after }, count) {
 }
 
 /**
- * The calendar's usual kick-off on a date's weekday, or else on its first match day. The date may be empty.
+ * The kick-off to propose for a date, which may be empty. It is the calendar's for that weekday, or
+ * else the most common among the season's matches on it. A weekend's time is never proposed in
+ * midweek, or the other way round.
  * @param {Api.Calendar} calendar
+ * @param {Api.Fixture[]} matches
  * @param {string} date
  */
-export function kickOffOn({ days, midweek }, date) {
-  const day = [...days, ...midweek].find(x => date && x.weekday === weekdayOf(date)) ?? days[0];
-  return day?.kick_offs[0] ?? '';
+export function kickOffOn({ days, midweek }, matches, date) {
+  const all = [...days, ...midweek];
+  const weekday = date ? weekdayOf(date) : days[0]?.weekday;
+  const own = all.find(x => x.weekday === weekday)?.kick_offs[0];
+  if (own || !weekday) return own ?? '';
+  const times = grouped(
+    matches.filter(x => x.date && x.time && weekdayOf(x.date) === weekday),
+    x => x.time
+  );
+  const [common] = times.sort((x, y) => y[1].length - x[1].length);
+  if (common) return common[0];
+  const timed = all.filter(x => x.kick_offs.length > 0);
+  if (timed.length === 0) return '';
+  const partOf = day => (day >= saturday ? 'weekend' : 'midweek');
+  return timed.find(x => partOf(x.weekday) === partOf(weekday))?.kick_offs[0] ?? usualKickOffs[partOf(weekday)];
 }

@@ -1,13 +1,13 @@
 // Draws a round, at random or from a hat. One confirmation saves the draw and moves the league
 // matches that give way to it.
-import { action, buttonRow, problem } from '../../components/controls.js';
+import { action, buttonRow, hint, problem } from '../../components/controls.js';
 import { Component, div, el, h2, li, ol, p, section, strong, ul } from '../../components/elements.js';
 import { phraseText } from '../../components/phrases.js';
 import { sideName, stageName } from '../../shared/cup_words.js';
 import { roundOf } from '../tree.js';
 import { unsaved } from '../../signed_in/unsaved.js';
 import { versus } from '../../shared/words.js';
-import { cupPath, groupName, roundLine } from './cup_data.js';
+import { cupPath, freePlaces, groupName, roundLine } from './cup_data.js';
 import { drawnSides, fullHat, hatFields, typedDraw } from './cup_hat.js';
 import { Displaced } from '../../fixtures/displaced.js';
 import { Form } from '../../signed_in/forms.js';
@@ -74,13 +74,23 @@ export class DrawForm extends Component {
     this.state = { hat: fullHat };
     /** @type {Preview<Api.Cup>} */
     this.preview = new Preview(() => this.setState({}));
+    /** @type {Preview<Api.Cup>} A random draw, which shows the rounds without the free places. */
+    this.sizing = new Preview(() => this.setState({}));
     this.displaced = new Displaced(() => this.setState({}));
+  }
+
+  /** The cup with the rounds that it will have after the draw; null while they are not known. */
+  get sized() {
+    const { cup, isByHand } = this.props;
+    if (!freePlaces(cup)) return cup;
+    const { outcome } = isByHand ? this.sizing : this.preview;
+    return outcome?.ok ? { ...cup, format: outcome.body.format } : null;
   }
 
   /** The fields of the cup.draw that is previewed; null while teams are still in the hat. */
   get wanted() {
-    const { cup, stage, isByHand } = this.props;
-    const typed = isByHand ? typedDraw(cup, stage, this.state.hat) : {};
+    const { stage, isByHand } = this.props;
+    const typed = isByHand ? this.sized && typedDraw(this.sized, stage, this.state.hat) : {};
     return typed && { stage: stage.stage, ...typed };
   }
 
@@ -95,7 +105,7 @@ export class DrawForm extends Component {
     const { cup, stage } = this.props;
     if (!this.drawn || cup.format.draw !== 'DRAWN_BRACKET') return [];
     const stages = this.preview.outcome?.body.stages ?? [];
-    return stages.filter((x, i) => x.stage !== stage.stage && x.ties.length > 0 && !cup.stages[i].drawn);
+    return stages.filter((x, i) => x.stage !== stage.stage && x.ties.length > 0 && !cup.stages[i]?.drawn);
   }
 
   /** The seed repeats the random draw that was shown. */
@@ -119,7 +129,7 @@ export class DrawForm extends Component {
     const { season, cup, stage, isByHand, done, close } = this.props;
     const { drawn, displaced } = this;
     const moves = displaced.matches.length;
-    const meetings = (this.preview.outcome?.body.not_kept_apart ?? []).filter(x => !cup.stages[x.stage - 1].drawn);
+    const meetings = (this.preview.outcome?.body.not_kept_apart ?? []).filter(x => !cup.stages[x.stage - 1]?.drawn);
     const confirm = meetings.length > 0 ? words.confirmAnyway : words.confirm;
     return el(
       Form,
@@ -140,7 +150,10 @@ export class DrawForm extends Component {
 
   /** @param {this['props']} properties */
   render({ where, cup, stage, isByHand, close }, { hat }) {
-    const { wanted, preview } = this;
+    const { preview, sizing } = this;
+    const free = freePlaces(cup);
+    sizing.follow(isByHand && free > 0 ? { path: `${cupPath(where)}/draws`, body: { preview: true } } : null);
+    const { wanted } = this;
     preview.follow(
       wanted && {
         path: `${cupPath(where)}/draws`,
@@ -150,18 +163,20 @@ export class DrawForm extends Component {
         })
       }
     );
-    const { drawn, draw } = this;
+    const { drawn, draw, sized } = this;
+    const refusal = [sizing, preview].find(x => x.outcome?.ok === false)?.outcome;
     this.displaced.follow(where, draw && { draw: { league: where.league, season: where.season, ...draw } });
     const entries = drawn
       ? [...drawn.ties.map(x => [x.home, x.away]), ...drawn.groups.map(x => x.teams)]
-      : drawnSides(cup, stage, hat);
+      : drawnSides(sized ?? cup, stage, hat);
     return div(
       { class: 'stack', ...unsaved(hat.drawn.length > 0) },
-      p({ class: 'quiet' }, roundLine(cup, stage)),
-      isByHand && hatFields(cup, stage, hat, x => this.setState({ hat: x })),
-      entries.length > 0 && drawList(entries, Boolean(roundOf(cup, stage).groups)),
+      free > 0 && hint(texts.places.givenUp(free, cup.teams.length)),
+      sized && p({ class: 'quiet' }, roundLine(sized, stage)),
+      isByHand && sized && hatFields(sized, stage, hat, x => this.setState({ hat: x })),
+      entries.length > 0 && drawList(entries, Boolean(roundOf(sized ?? cup, stage).groups)),
       wanted && !preview.outcome && p({ class: 'quiet', role: 'status' }, words.drawing),
-      preview.outcome?.ok === false && problem(preview.outcome.body.detail),
+      refusal && problem(refusal.body.detail),
       drawn ? this.confirmation() : buttonRow(action(shared.cancel, close))
     );
   }

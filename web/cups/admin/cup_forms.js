@@ -58,11 +58,12 @@ export function TeamsForm({ where, season, cup, done, close }) {
   const seedOf = ({ id }) => (entered.includes(id) ? entered.indexOf(id) : entered.length);
   const draw = (choice, change) => {
     const teams = teamRefs(chosenEntrants(listed, choice, season).sort((x, y) => seedOf(x) - seedOf(y)));
+    // An empty list would mean the present teams.
+    const body = teams.length > 0 ? { teams } : { remove_teams: entered };
     const save = () =>
-      // An empty list would mean the present teams.
-      teams.length < 2
+      teams.length < 2 && !cup.format.places
         ? { ok: false, body: { detail: texts.teams.tooFew } }
-        : send(cupUpdate(where, cup, { teams, revision: choice.revision }));
+        : send(cupUpdate(where, cup, { ...body, revision: choice.revision }));
     return el(
       Form,
       {

@@ -8,9 +8,11 @@ import { isOpen } from '../../shared/match_rules.js';
 import { mondayOf, today } from '../../signed_in/weeks.js';
 import { toLeague } from '../../shared/route.js';
 import { versus } from '../../shared/words.js';
-import { dueDraw, matchesOfStage, roundLine } from './cup_data.js';
+import { dueDraw, freePlaces, matchesOfStage, roundLine } from './cup_data.js';
 import { DrawForm, earlyMeetings } from './cup_draw.js';
 import { RemoveForm, RenameForm, renameLabel, TeamsForm, TimetableForm, WithdrawForm } from './cup_forms.js';
+import { PlacesCard } from './cup_places.js';
+import { isSeeded } from './cup_plan.js';
 import { CancelDrawForm, ClearOrderForm, levelTeams, OrderForm, RoundForm } from './cup_round_forms.js';
 import { outcomeOf, whenOf } from '../../fixtures/league_matches.js';
 import { cupsOf } from '../../signed_in/league_season.js';
@@ -122,10 +124,13 @@ export class CupPage extends Component {
         ul({ class: 'rows cup-ties' }, ...stage.ties.map(x => this.tie(stage, x))),
       this.level(stage),
       buttonRow(
-        stage.ready_to_draw && [
-          drawOpener(texts.draw.atRandom, { kind }),
-          drawOpener(texts.draw.byHand, { isByHand: true, kind: kind === 'main' ? '' : kind })
-        ],
+        stage.ready_to_draw &&
+          (isSeeded(cup.format.draw)
+            ? drawOpener(texts.makeDraw, { kind })
+            : [
+                drawOpener(texts.draw.atRandom, { kind }),
+                drawOpener(texts.draw.byHand, { isByHand: true, kind: kind === 'main' ? '' : kind })
+              ]),
         next &&
           link(
             texts.round.enterResults,
@@ -151,10 +156,12 @@ export class CupPage extends Component {
       h2({}, texts.wholeCup),
       p({ class: 'quiet' }, texts.teamCount(cup.teams.length)),
       buttonRow(
-        hasUndrawnEntrants && this.opener(texts.teams.open, TeamsForm),
+        (hasUndrawnEntrants || freePlaces(cup) > 0) && this.opener(texts.teams.open, TeamsForm),
         cup.format.tournament && this.opener(texts.tournament.open, TimetableForm),
         cup.format.rounds.some(x => x.groups) && link(texts.groupRules, toLeague(where, 'rules')),
-        !cup.complete && this.opener(texts.withdrawal.open, WithdrawForm, { kind: 'small danger' }),
+        !cup.complete &&
+          cup.teams.length > 0 &&
+          this.opener(texts.withdrawal.open, WithdrawForm, { kind: 'small danger' }),
         this.opener(renameLabel(cup), RenameForm),
         this.opener(texts.removal.open(cup.league_name), RemoveForm, { kind: 'small danger' })
       )
@@ -183,7 +190,8 @@ export class CupPage extends Component {
       clashesWithRemedy(where, clashes),
       earlyMeetings(texts.draw.notApart, cup.not_kept_apart),
       winner && p({ class: 'summary-line setup-lead' }, texts.wonBy(winner.name)),
-      cup.format.tournament && dayCard(where),
+      administers(where) && !cup.stages[0].drawn && el(PlacesCard, { where, cup }),
+      cup.format.tournament && !freePlaces(cup) && dayCard(where),
       div(
         { class: 'toolbar' },
         link(texts.toBracket, toLeague(where, 'table')),

@@ -15,6 +15,7 @@ export const isSeeded = draw => draw === 'SEEDED_BRACKET' || draw === 'RESEEDED'
 export const usualAnswers = {
   name: '',
   guests: '',
+  places: '',
   draw: 'DRAW_EACH_ROUND',
   /** @type {string[]} The teams' ids, best first, once the order has been changed. */
   seeding: [],
@@ -127,6 +128,19 @@ export const clubsWithSeveral = entrants =>
     .map(([club, all]) => ({ name: club.name, teams: all.map(x => x.id) }));
 
 /**
+ * How many teams a new cup is planned for.
+ * @param {{places?: string}} answers
+ * @param {Entrant[]} entrants
+ */
+export const plannedTeams = ({ places }, entrants) => Math.max(Number(places) || 0, entrants.length);
+
+/**
+ * @param {{places?: string}} answers
+ * @param {Entrant[]} entrants
+ */
+export const leavesPlacesFree = (answers, entrants) => plannedTeams(answers, entrants) > entrants.length;
+
+/**
  * The CupFormat, without dates or a tournament's timetable.
  * @param {Answers} answers
  * @param {Entrant[]} entrants
@@ -144,6 +158,7 @@ export function formatOf(answers, entrants) {
     plate_first_match_only: hasPlate && answers.firstRound === 'preliminary' && !answers.hasGroups,
     every_place: answers.every_place,
     keep_apart: clubs,
+    ...(leavesPlacesFree(answers, entrants) && { places: Number(answers.places) }),
     // The server has the same default, and accepts it during an upgrade.
     ...(clubs.length > 0 && answers.apartUntil !== '2' && { keep_apart_until: Number(answers.apartUntil) })
   };

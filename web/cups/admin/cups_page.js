@@ -8,7 +8,7 @@ import { stageName } from '../../shared/cup_words.js';
 import { leagueEntry, readCup } from '../../shared/league_data.js';
 import { toLeague } from '../../shared/route.js';
 import { CreateCupForm } from './cup_create.js';
-import { dueDraw, toCupAdmin } from './cup_data.js';
+import { dueDraw, freePlaces, toCupAdmin } from './cup_data.js';
 import { CupPage } from './cup_page.js';
 import { TournamentForm } from './tournament_start.js';
 import { line } from '../../fixtures/league_matches.js';
@@ -30,6 +30,7 @@ const noCalendar = { start: '', end: '', days: [], midweek: [], closed: [] };
 function progressOf(cup) {
   const winner = cup.teams.find(x => x.team === cup.winner);
   const due = dueDraw(cup);
+  if (freePlaces(cup) > 0) return texts.places.free(freePlaces(cup));
   if (due) return texts.readyToDraw(stageName(due));
   const current = cup.stages.find(x => !x.complete);
   return winner ? texts.wonBy(winner.name) : current && stageName(current);

@@ -8,7 +8,7 @@ import { divisionsOf } from '../../signed_in/league_season.js';
 import { send } from '../../signed_in/outbox.js';
 import { inTurn } from '../../signed_in/setup_pieces.js';
 import { comparable } from '../../signed_in/team_names.js';
-import { cupPath } from './cup_data.js';
+import { cupPath, dueDraw } from './cup_data.js';
 import { tournamentOf } from './cup_fields.js';
 import { cupKey, firstCupNumber, formatOf, saveWhoPlays, timeZoneOf, usualAnswers } from './cup_plan.js';
 import { teamRefs } from './cup_teams_field.js';
@@ -146,7 +146,7 @@ export async function storeTournament(plan, progress) {
   if (!chosen.ok) return chosen;
   const created = await send({ method: 'POST', path: cupPath(where), body: creation(plan), label });
   // If the draw fails, the tournament's page offers it again.
-  if (created.ok && plan.answers.drawsNow && created.body.stages[0].ready_to_draw)
+  if (created.ok && plan.answers.drawsNow && dueDraw(created.body)?.stage === 1)
     await send({ method: 'POST', path: `${cupPath(where)}/draws`, body: { stage: 1 }, label });
   return created;
 }

@@ -19,10 +19,11 @@ import { page, publishedName, refused } from '../../signed_in/setup_pieces.js';
 import { today } from '../../signed_in/weeks.js';
 import { endOf, timetableOf } from '../timetable.js';
 import { hasGroups } from '../tree.js';
-import { sizeOf, toCupAdmin } from './cup_data.js';
+import { freePlaces, sizeOf } from './cup_data.js';
 import { bound, tournamentFields } from './cup_fields.js';
 import { furtherOptions } from './cup_options.js';
-import { askedAboutCup, isSeeded, usualAnswers } from './cup_plan.js';
+import { placesField, toNewCup } from './cup_places.js';
+import { askedAboutCup, isSeeded, leavesPlacesFree, plannedTeams, usualAnswers } from './cup_plan.js';
 import { chosenEntrants, inSeedingOrder, leagueEntrants, leagueTeamBoxes } from './cup_teams_field.js';
 import { texts } from './texts/cups.js';
 import { pastedNames, placeOf, previewOf, storeTournament, usualGroups, withoutGrounds } from './tournament_plan.js';
@@ -46,7 +47,10 @@ function summaryOf(cup) {
   const end = endOf(cup, all[all.length - 1]).slice(11);
   const rounds = cup.stages.filter(x => x.section === 'MAIN_DRAW');
   return [
-    p({ class: 'summary-line' }, words.summary(cup.teams.length, all.length, cup.format.tournament.time, end)),
+    p(
+      { class: 'summary-line' },
+      words.summary(cup.teams.length + freePlaces(cup), all.length, cup.format.tournament.time, end)
+    ),
     p({ class: 'quiet' }, line(...rounds.map(x => (hasGroups(cup, x) ? sizeOf(cup, x) : stageName(x)))))
   ];
 }
@@ -78,13 +82,14 @@ export class TournamentForm extends Component {
     const { names, wrong } = pastedNames(edits.guests ?? '');
     const choice = { ticked: edits.ticked ?? [], guests: names.join('\n') };
     const chosen = chosenEntrants(leagueEntrants(teams), choice, season);
+    const size = plannedTeams(edits, chosen);
     const answers = {
       ...usualAnswers,
       ticked: [],
       // There is no time for a draw between the rounds.
       draw: 'DRAWN_BRACKET',
-      hasGroups: chosen.length !== 2,
-      groups: usualGroups(chosen.length),
+      hasGroups: size !== 2,
+      groups: usualGroups(size),
       tournament: { ...usualDay, date: today() },
       isPublic: true,
       drawsNow: true,
@@ -100,7 +105,7 @@ export class TournamentForm extends Component {
     const { plan, preview } = this;
     // The form already shows what is wrong with the list or the preview.
     if (plan.wrong) return null;
-    if (plan.entrants.length < 2) return refused(words.tooFew);
+    if (plannedTeams(plan.answers, plan.entrants) < 2) return refused(words.tooFew);
     if (preview.outcome?.ok === false) preview.forget();
     preview.follow(previewOf(plan));
     if (!(await preview.answer)?.ok) return null;
@@ -117,12 +122,12 @@ export class TournamentForm extends Component {
     const { answers, entrants, whoPlays, wrong } = plan;
     const change = fields => this.setState(x => ({ edits: { ...x.edits, ...fields } }));
     const field = name => bound(answers, change, name, words[name]);
-    const isComplete = !wrong && entrants.length > 1 && answers.tournament.date >= '1000';
+    const isComplete = !wrong && plannedTeams(answers, entrants) > 1 && answers.tournament.date >= '1000';
     if (!this.isSaving) preview.follow(isComplete ? previewOf(plan) : null);
     const { outcome } = preview;
     return el(
       Form,
-      { save: () => this.save(), done: created => go(toCupAdmin(created)), submit: words.create },
+      { save: () => this.save(), done: created => go(toNewCup(created)), submit: words.create },
       textField({
         ...field('name'),
         required: true,
@@ -131,6 +136,7 @@ export class TournamentForm extends Component {
         placeholder: words.example
       }),
       areaField({ ...field('guests'), rows: 8, autocorrect: 'off', spellcheck: false, note: publishedName() }),
+      placesField(answers, change),
       teams.length > 0 &&
         details(
           {},
@@ -139,7 +145,7 @@ export class TournamentForm extends Component {
         ),
       tournamentFields(season ?? withoutGrounds, answers.tournament, tournament => change({ tournament })),
       furtherOptions(answers, change, entrants, false),
-      !isSeeded(answers.draw) && checkField(field('drawsNow')),
+      !isSeeded(answers.draw) && !leavesPlacesFree(answers, entrants) && checkField(field('drawsNow')),
       !season && checkField(field('isPublic')),
       ...whoPlaysFields([whoPlays], this.state.edits.whoPlays, x => change({ whoPlays: x })),
       div({ class: 'tournament-summary', role: 'status' }, outcome?.ok && summaryOf(outcome.body)),

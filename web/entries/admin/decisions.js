@@ -1,17 +1,17 @@
-// The forms that approve and reject an application.
+// The forms that approve and reject applications.
 import { areaField, checkField, hint, selectField, textField } from '../../components/controls.js';
-import { read } from '../../components/data.js';
-import { el } from '../../components/elements.js';
+import { el, p } from '../../components/elements.js';
+import { freePlaces } from '../../cups/admin/cup_data.js';
+import { readCup } from '../../shared/league_data.js';
 import { money } from '../../shared/money_words.js';
-import { leaguePath } from '../../shared/route.js';
 import { Form } from '../../signed_in/forms.js';
 import { pyramidPath } from '../../signed_in/league_season.js';
 import { send } from '../../signed_in/outbox.js';
 import { Editing } from '../../signed_in/setup_pieces.js';
-import { comparable } from '../../signed_in/team_names.js';
 import { refreshed } from '../entry_data.js';
 import { longestText } from '../entry_text.js';
 import { texts } from '../texts/entries.js';
+import { approveAll, canInvite, proposedClub, sendApproval } from './approval.js';
 import { divisionOptions } from './form_editor.js';
 
 /**
@@ -24,20 +24,23 @@ import { divisionOptions } from './form_editor.js';
  * @property {() => void} close
  */
 
-/** @param {Api.EntryTerms} terms */
-function replacementOptions(terms) {
-  const teams = read(`${leaguePath(terms)}cup`).data?.teams ?? [];
-  return [['', texts.replacesNobody], ...teams.map(x => [x.team, x.name])];
+/**
+ * A free place is filled without a question.
+ * @param {Api.EntryTerms} terms
+ * @param {import('../../components/controls.js').Field} field
+ */
+function replacementField(terms, field) {
+  const cup = readCup(terms).data;
+  if (!cup || freePlaces(cup) > 0) return null;
+  return selectField({ ...field, options: [['', texts.replacesNobody], ...cup.teams.map(x => [x.team, x.name])] });
 }
 
 /** @param {Decision} properties */
 export function ApprovalForm({ where, season, clubs, form: { terms }, entry, close }) {
   const isNew = entry.stage === 'PENDING';
-  // Anyone can type a club's name, so it is preselected only for one of its officials.
-  const namesake = clubs.find(x => entry.clubs.includes(x.club) && comparable(x.name) === comparable(entry.club_name));
   const initial = {
     ...{ name: entry.team_name, club_name: entry.club_name, league: terms.league, replaces: '' },
-    ...{ club: entry.outcome?.club ?? namesake?.club ?? '', same_team: !isNew, charges: true }
+    ...{ club: proposedClub(entry, clubs), same_team: !isNew, charges: true }
   };
   const draw = (values, change) => {
     const bound = name => ({
@@ -48,19 +51,13 @@ export function ApprovalForm({ where, season, clubs, form: { terms }, entry, clo
     });
     const { name, club, club_name, league, replaces, same_team } = values;
     const chosen = clubs.find(x => x.club === club);
-    const canInvite = Boolean(entry.applicant.mail) && !entry.outcome?.invited;
-    const invites = canInvite && (values.invites ?? !entry.clubs.includes(club));
+    const invites = canInvite(entry) && (values.invites ?? !entry.clubs.includes(club));
     const save = async () => {
       const body = {
         ...{ name: name.trim(), club, club_name: club_name.trim(), league, replaces, same_team },
         ...{ without_account: !invites, without_fee: !values.charges }
       };
-      const outcome = await send({
-        method: 'POST',
-        path: `${pyramidPath(where)}entries/${entry.application}/approval`,
-        body,
-        label: name
-      });
+      const outcome = await sendApproval(where, entry, body);
       if (outcome.body.phrase?.code === 'entries.name-taken') change({ isKnown: true });
       return refreshed(outcome);
     };
@@ -73,14 +70,34 @@ export function ApprovalForm({ where, season, clubs, form: { terms }, entry, clo
       !club && textField({ ...bound('club_name'), required: true, maxlength: 100 }),
       isNew &&
         (terms.kind === 'CUP'
-          ? selectField({ ...bound('replaces'), options: replacementOptions(terms) })
+          ? replacementField(terms, bound('replaces'))
           : selectField({ ...bound('league'), options: divisionOptions(season) })),
-      canInvite && checkField({ ...bound('invites'), label: texts.invite(entry.applicant.name), value: invites }),
+      canInvite(entry) &&
+        checkField({ ...bound('invites'), label: texts.invite(entry.applicant.name), value: invites }),
       invites && (chosen || same_team) && hint(texts.gainsRights),
       Number(terms.fee?.minor_units) > 0 && checkField({ ...bound('charges'), label: texts.charge(money(terms.fee)) })
     );
   };
   return el(Editing, { initial, draw });
+}
+
+/**
+ * `report` gets the outcome, because this form is gone once no application is left.
+ * @param {Omit<Decision, 'entry'> & {entries: Api.EntryApplication[],
+ *   report: (approved: number, refusals: {team: string, reason: string}[]) => void}} properties
+ */
+export function ApproveAllForm({ where, clubs, form: { terms }, entries, report, close }) {
+  const save = async () => {
+    const refusals = await approveAll(where, entries, clubs);
+    report(entries.length - refusals.length, refusals);
+    return refreshed({ ok: true });
+  };
+  return el(
+    Form,
+    { save, done: close, cancel: close, submit: texts.all.submit(entries.length) },
+    p({}, texts.all.help(entries.map(x => x.team_name))),
+    Number(terms.fee?.minor_units) > 0 && p({}, texts.all.fee(money(terms.fee)))
+  );
 }
 
 /** @param {Decision} properties */

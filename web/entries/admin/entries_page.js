@@ -1,8 +1,11 @@
 // Entries: the league's forms, with their applications and the clubs' answers.
-import { action, buttonRow, hint, row, rowList } from '../../components/controls.js';
+import { action, buttonRow, confirmation, hint, problem, row, rowList } from '../../components/controls.js';
 import { read } from '../../components/data.js';
 import { a, Component, div, el, p } from '../../components/elements.js';
-import { badge, card, empty, instead, linkButton } from '../../components/pieces.js';
+import { card, empty, instead, linkButton } from '../../components/pieces.js';
+import { toCupAdmin } from '../../cups/admin/cup_data.js';
+import { CancelEntryForm } from '../../decisions/decision_forms.js';
+import { readCup } from '../../shared/league_data.js';
 import { copy } from '../../shared/clipboard.js';
 import { to, toLeague } from '../../shared/route.js';
 import { day } from '../../shared/words.js';
@@ -16,13 +19,11 @@ import { entryText } from '../entry_text.js';
 import { answerRow, RenewalForm } from '../renewals.js';
 import { texts as sharedTexts } from '../../signed_in/texts/shared.js';
 import { texts } from '../texts/entries.js';
-import { ApprovalForm, RejectionForm } from './decisions.js';
+import { ApprovalForm, ApproveAllForm, RejectionForm } from './decisions.js';
+import { entryBadges, entryRows, paidCount, stillToPay } from './entry_rows.js';
 import { divisionOptions, FormEditor } from './form_editor.js';
 
 /** @typedef {import('../../signed_in/league_season.js').Where} Where */
-
-const stageColours = { PENDING: 'under-way', UNFINISHED: 'bad', APPROVED: 'good' };
-const stageOrder = ['UNFINISHED', 'PENDING', 'WAITING', 'APPROVED', 'REJECTED', 'WITHDRAWN'];
 
 /** @type {(x: Api.EntryForm, y: Api.EntryForm) => number} */
 const applicationsFirst = (x, y) =>
@@ -39,52 +40,102 @@ function RemovalForm({ where, form, close }) {
   );
 }
 
-/** @typedef {{where: Where}} EntriesPageProperties */
+/** @param {{where: Where, team: Api.EnteredTeam, close: () => void}} properties */
+function CancellationForm({ where, team: { form, team, name }, close }) {
+  const onDone = () => refreshed(close());
+  return el(CancelEntryForm, { pyramid: pyramidFor(where), form, team, name, onDone, onCancel: close });
+}
+
+/** @typedef {{where: import('../../shared/route.js').Where}} EntriesPageProperties */
 
 /** @extends {Component<EntriesPageProperties>} */
 export class EntriesPage extends Component {
   constructor(properties) {
     super(properties);
-    this.state = { open: '', copied: 0 };
+    this.state = {
+      open: properties.where.rest[0] === 'new' ? 'new' : '',
+      copied: 0,
+      /** @type {{form: number, count: number, refusals: {team: string, reason: string}[]} | null} */
+      approved: null
+    };
   }
 
   /** The button for the editor `id`. `about` tells screen readers which row it is in. */
   opener(id, words, about = '', kind = 'small') {
-    const open = () => mayDiscard(document.querySelector('main')) && this.setState({ open: id });
+    const open = () => mayDiscard(document.querySelector('main')) && this.setState({ open: id, approved: null });
     return this.state.open !== id && action(words, open, kind, about ? { 'aria-label': `${words}: ${about}` } : {});
   }
 
   editor(id, component, more = {}) {
     if (this.state.open !== id) return null;
     const { where } = this.props;
-    const close = () => this.setState({ open: openAfterSave(this.state.open, id) });
+    const close = () => {
+      // A reload must not offer the same form again.
+      if (where.rest[0] === 'new') history.replaceState(null, '', toLeague(where, 'entries'));
+      this.setState({ open: openAfterSave(this.state.open, id) });
+    };
     const season = readLeagueSeason(where, true).data;
     return el(InlineEditor, {}, el(component, { where, season, close, done: close, cancel: close, ...more }));
   }
 
+  get clubs() {
+    return read(`${pyramidPath(this.props.where)}clubs`).data?.clubs;
+  }
+
   /**
    * @param {Api.EntryForm} form
-   * @param {Api.EntryApplication} entry
+   * @param {import('./entry_rows.js').EntryRow} item
    */
-  application(form, entry) {
-    const { application: id, applicant, stage, team_name: title } = entry;
-    const clubs = read(`${pyramidPath(this.props.where)}clubs`).data?.clubs;
+  entryRow(form, item) {
+    const { id, name: title, stage, entry, team } = item;
+    const { clubs } = this;
+    const canApprove = awaitsDecision(item);
     const canReject = stage === 'PENDING' || stage === 'WAITING';
-    const detail = [entry.club_name, entry.stadium].filter(x => x && x !== title).join(' · ');
+    const canCancel = team && !team.cancelled;
+    const detail = [stillToPay(item), entry?.club_name, entry?.stadium].filter(x => x && x !== title).join(' · ');
+    const { name, mail, contact, text } = entry?.applicant ?? {};
     return div(
       { class: 'entry-item' },
-      row({ title, detail }, badge(texts.stages[stage], stageColours[stage])),
-      entryText([applicant.name, applicant.mail, applicant.contact].filter(Boolean).join(' · ')),
-      entryText(canReject ? applicant.text : entry.reason),
-      entry.outcome?.needs_matches && hint(texts.needsMatches),
-      (canReject || awaitsDecision(entry)) &&
+      row({ title, detail }, ...entryBadges(item)),
+      entryText([name, mail, contact].filter(Boolean).join(' · ')),
+      entryText(canReject ? text : entry?.reason),
+      entry?.outcome?.needs_matches && hint(texts.needsMatches),
+      (canReject || canApprove || canCancel) &&
         buttonRow(
-          awaitsDecision(entry) && this.opener(`approve ${id}`, texts.approve, title, 'small main'),
-          canReject && this.opener(`reject ${id}`, texts.reject, title)
+          canApprove && this.opener(`approve ${id}`, texts.approve, title, 'small main'),
+          canReject && this.opener(`reject ${id}`, texts.reject, title),
+          canCancel && this.opener(`cancel ${id}`, texts.cancel, title)
         ),
-      clubs && this.editor(`approve ${id}`, ApprovalForm, { form, entry, clubs }),
-      this.editor(`reject ${id}`, RejectionForm, { entry })
+      entry && clubs && this.editor(`approve ${id}`, ApprovalForm, { form, entry, clubs }),
+      entry && this.editor(`reject ${id}`, RejectionForm, { entry }),
+      team && this.editor(`cancel ${id}`, CancellationForm, { team })
     );
+  }
+
+  /**
+   * Approve all, and for a cup the way to its draw.
+   * @param {Api.EntryForm} form
+   * @param {import('./entry_rows.js').EntryRow[]} rows
+   */
+  nextSteps(form, rows) {
+    const { clubs } = this;
+    const { approved } = this.state;
+    const id = `all ${form.form}`;
+    const entries = rows.filter(x => x.stage === 'PENDING').map(x => x.entry);
+    const canDraw = form.terms.kind === 'CUP' && readCup(form.terms).data?.stages[0].ready_to_draw;
+    const report = (count, refusals) => this.setState({ approved: { form: form.form, count, refusals } });
+    return [
+      approved?.form === form.form && [
+        approved.count > 0 && confirmation(texts.all.done(approved.count)),
+        approved.refusals.map(x => problem(texts.all.refused(x.team, x.reason)))
+      ],
+      (entries.length > 1 || canDraw) &&
+        buttonRow(
+          entries.length > 1 && this.opener(id, texts.all.open(entries.length), '', 'main'),
+          canDraw && linkButton(texts.toDraw, toCupAdmin(form.terms))
+        ),
+      clubs && this.editor(id, ApproveAllForm, { form, entries, clubs, report })
+    ];
   }
 
   /** @param {Api.EntryForm} form */
@@ -108,14 +159,14 @@ export class EntriesPage extends Component {
 
   /**
    * @param {Api.EntryForm} form
-   * @param {Api.EntryApplication[]} all
+   * @param {Api.EntryOverview} overview
    */
-  formCard(form, all) {
+  formCard(form, overview) {
     const { terms, form: number } = form;
     const isPublic = terms.kind !== 'RENEWAL';
     const link = `${location.origin}/${to('enter', pyramidFor(this.props.where), number)}`;
     const copyLink = () => copy(link).then(() => this.setState({ copied: number }));
-    const entries = stageOrder.flatMap(stage => all.filter(x => x.form === number && x.stage === stage));
+    const entries = entryRows(overview, number);
     return card(
       terms.title,
       div(
@@ -124,7 +175,9 @@ export class EntriesPage extends Component {
           {},
           (form.open ? texts.openUntil : texts.closedOn)(day(terms.last_day)),
           ' ',
-          isPublic && texts.places(form.taken, terms.capacity, form.waiting)
+          isPublic && texts.places(form.taken, terms.capacity, form.waiting),
+          ' ',
+          paidCount(entries)
         ),
         buttonRow(
           isPublic &&
@@ -137,11 +190,12 @@ export class EntriesPage extends Component {
         ),
         this.editor(`edit ${number}`, FormEditor, { form }),
         this.editor(`remove ${number}`, RemovalForm, { form }),
+        this.nextSteps(form, entries),
         entries.length > 0 &&
           rowList(
             entries,
-            x => this.application(form, x),
-            x => x.application
+            x => this.entryRow(form, x),
+            x => x.id
           ),
         !isPublic && this.answers(form)
       )
@@ -153,7 +207,7 @@ export class EntriesPage extends Component {
     const source = readEntries(where);
     const season = readLeagueSeason(where, true);
     if (!source.data || !season.data) return page(texts.title, instead(source.data ? season : source, texts.theForms));
-    const { forms, applications, sends_email } = source.data;
+    const { forms, sends_email } = source.data;
     const hasRenewal = forms.some(x => x.terms.kind === 'RENEWAL' && x.terms.season === where.season);
     return page(
       texts.title,
@@ -168,7 +222,7 @@ export class EntriesPage extends Component {
         this.editor('renewal', FormEditor, { isRenewal: true })
       ),
       forms.length === 0 && !this.state.open && empty(texts.none, texts.noneHelp),
-      [...forms].sort(applicationsFirst).map(x => div({ key: x.form }, this.formCard(x, applications)))
+      [...forms].sort(applicationsFirst).map(x => div({ key: x.form }, this.formCard(x, source.data)))
     );
   }
 }

@@ -23,6 +23,21 @@ export const divisionOptions = ({ league }) =>
   league.divisions.filter(x => pyramidOf(x.league) === league.pyramid).map(x => [x.league, x.name]);
 
 /**
+ * A cup's form proposes its free places, and closes before its first match.
+ * @param {import('../../signed_in/league_season.js').DivisionView} cup
+ */
+function cupPurpose({ name, where, teams, entry }) {
+  const { places, tournament, rounds } = entry.list.cup.format;
+  const start = tournament?.date ?? rounds[0].dates[0];
+  const usual = later(today(), usualOpenDays);
+  return {
+    ...{ words: name, kind: 'CUP', league: where.league, title: texts.usualTitle(name) },
+    last_day: start > today() && start <= usual ? later(start, -1) : usual,
+    ...(places > teams.length && { capacity: String(places - teams.length) })
+  };
+}
+
+/**
  * What a public form can be for.
  * @param {Api.LeagueSeason} season
  */
@@ -31,12 +46,7 @@ function purposesOf(season) {
   const title = texts.usualTitle(season.league.settings.name);
   return [
     ...(league ? ['NEXT_SEASON', 'THIS_SEASON'] : []).map(kind => ({ words: texts.kinds[kind], kind, league, title })),
-    ...cupsOf(season).map(x => ({
-      words: x.name,
-      kind: 'CUP',
-      league: x.where.league,
-      title: texts.usualTitle(x.name)
-    }))
+    ...cupsOf(season).map(cupPurpose)
   ];
 }
 
@@ -58,13 +68,17 @@ function termsOf({ kind, season, league, title, text, last_day, capacity, waitin
  */
 export function FormEditor({ where, season, form, isRenewal, close }) {
   const purposes = purposesOf(season);
+  const first = Math.max(
+    0,
+    purposes.findIndex(x => x.kind === 'CUP' && x.league === where.league)
+  );
   const fee = form?.terms.fee;
   const usualCurrency = fee?.currency || read(`${pyramidPath(where)}money`).data?.currency || 'GBP';
   const initial = {
-    ...{ season: where.season, title: '', text: '', capacity: '', waiting_list: '10', purpose: '0' },
+    ...{ season: where.season, title: '', text: '', capacity: '', waiting_list: '10', purpose: String(first) },
     last_day: later(today(), usualOpenDays),
     amount: fromMinorUnits(fee?.minor_units, fee?.currency),
-    ...(form?.terms ?? (isRenewal ? { kind: 'RENEWAL', title: texts.renewal.title } : purposes[0]))
+    ...(form?.terms ?? (isRenewal ? { kind: 'RENEWAL', title: texts.renewal.title } : purposes[first]))
   };
   const draw = (values, change) => {
     const bound = name => ({

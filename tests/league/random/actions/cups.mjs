@@ -6,6 +6,7 @@ import { earlyMeetings, mainStages, sidesOf } from '../model/cups.mjs';
 import { describe, involves, isOpen } from '../model/matches.mjs';
 import { differences, only } from '../model/values.mjs';
 import { NothingToChoose } from '../random.mjs';
+import { cupPlaces, fillCupPlaces } from './cup_places.mjs';
 import { award, playOpenMatches } from './matches.mjs';
 
 const drawKeepsClubsApart = invariant('a draw keeps clubs apart');
@@ -39,8 +40,12 @@ async function createCup(league) {
     format.keep_apart = clubs.map((x, i) => ({ name: `Club ${i + 1}`, teams: x.map(y => y.team) }));
     format.keep_apart_until = random.pick([2, 4]);
   }
+  const applicants = (random.seed + year) % 3 === 0 ? teams.splice(-2) : [];
+  if (applicants.length > 0) format.places = cupPlaces;
   const body = { league_name: 'Vale Cup', teams, format, start: `${year}-09-09`, end: `${year + 1}-04-28` };
-  return (await league.sendValid('POST', league.path(cup, '/cup'), body)).ok;
+  const { ok } = await league.sendValid('POST', league.path(cup, '/cup'), body);
+  if (ok && applicants.length > 0) await fillCupPlaces(league, applicants);
+  return ok;
 }
 
 export const stagesToDraw = league => (league.now.cup.stages ?? []).filter(x => x.ready_to_draw);

@@ -2,7 +2,7 @@
 import { anyTeam, keyOf } from '../choices.mjs';
 import { visitor } from '../client.mjs';
 import { invariant } from '../findings.mjs';
-import { leaguePath } from '../league.mjs';
+import { cup, leaguePath } from '../league.mjs';
 import { addDays } from '../model/dates.mjs';
 import { EntryForm } from '../model/entry_forms.mjs';
 import { playingTeams } from '../model/matches.mjs';
@@ -55,13 +55,14 @@ export async function checkEntries(league) {
 const saveForm = (league, form, terms) => league.sendValid('POST', `${leaguePath}/entry-forms`, { form, terms });
 
 /** This season's form of a kind, which is opened when it is first needed. */
-async function formFor(league, kind) {
+export async function formFor(league, kind) {
   const { random, season, records } = league;
   const known = formsOf(league).find(x => x.terms.kind === kind && x.terms.season === season);
   if (known) return known;
   const terms = { kind, season, title: 'Entry', last_day: addDays(league.today, random.pick([1, 10, 400])) };
   if (kind !== 'RENEWAL')
     Object.assign(terms, { league: 'vale.2', capacity: 1, waiting_list: random.below(3), fee: pounds(3000) });
+  if (kind === 'CUP') Object.assign(terms, { league: cup, capacity: 2 });
   records.isOpeningForm = true;
   const { ok, json } = await saveForm(league, 0, terms);
   if (!ok) throw new NothingToChoose();
@@ -78,10 +79,11 @@ async function extendForm(league) {
   return true;
 }
 
-/** Applies, and follows the link in the email. */
-async function applyOnce(league, form) {
-  const team_name = league.newName('Late');
-  const mail = `${keyOf(team_name)}@club.test`;
+/** Applies for a new team or a `known` one, and follows the link in the email. */
+export async function applyOnce(league, form, known) {
+  const newName = league.newName('Late');
+  const team_name = known?.name ?? newName;
+  const mail = `${keyOf(newName)}@club.test`;
   const path = `${leaguePath}/entry-forms/${form.form}/applications`;
   const reply = await league.client.call('POST', path, { team_name, name: 'Jo Applicant', mail }, visitor);
   league.expect(keepsTerms, unless(reply.ok === (form.isOpenOn(league.today) && form.hasRoom), reply.line));
@@ -93,7 +95,8 @@ async function applyOnce(league, form) {
       .map(x => /#\/entry\/(\S+)/.exec(x.text)?.[1])[0];
   const code = await league.eventually(findCode, `the email to ${mail}`);
   const { ok, json } = await league.sendValid('POST', '/v1/entry/confirmation', { code }, visitor);
-  if (ok) form.add({ team: keyOf(team_name), team_name, application: json.application, code }, league.nowMs());
+  const team = known?.team ?? keyOf(team_name);
+  if (ok) form.add({ team, team_name, application: json.application, code }, league.nowMs());
   return ok;
 }
 
@@ -115,7 +118,7 @@ function anyApplication(league, ...stages) {
 async function approve(league) {
   const { form, entry, path } = anyApplication(league, 'PENDING');
   const [{ team }, key] = [entry, form.terms.league];
-  if (!hasRoom(league, key)) throw new NothingToChoose();
+  if (form.terms.kind === 'CUP' || !hasRoom(league, key)) throw new NothingToChoose();
   const { ok, json } = await league.sendValid('POST', `${path}/approval`, { without_account: true });
   if (!ok) return false;
   form.setStage(entry, 'APPROVED', league.nowMs());
@@ -155,7 +158,7 @@ async function answerRenewal(league) {
   return reply.ok;
 }
 
-const formsOfSeason = league => formsOf(league).filter(x => x.terms.season === league.season);
+const formsOfSeason = league => formsOf(league).filter(x => x.terms.season === league.season && x.terms.kind !== 'CUP');
 
 /** The placements that this season's forms lead to, as the rollover proposes them. */
 export async function enteredPlacements(league) {
