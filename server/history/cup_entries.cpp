@@ -51,6 +51,9 @@ phrase cup_sentence(const history_fact& fact) {
   switch (fact.kind) {
     case HistoryEntry::CUP_CREATED: {
       const auto& cup = history_as<actors::FixtureManagerEvent::Generated>(fact.after);
+      if (cup.teams_size() < 2)
+        return phrase("history.cup-opened", "{cup} was created with free places",
+                      {{"cup", cup.league_name()}});
       return phrase("history.cup-created", "{cup} was created with {teams} teams",
                     {{"cup", cup.league_name()}, {"teams", cup.teams_size()}});
     }

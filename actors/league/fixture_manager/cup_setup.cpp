@@ -45,6 +45,15 @@ std::optional<phrase> check_new_cup(const CupCreate& message, const SeasonRules&
   return std::nullopt;
 }
 
+refusal round_is_fixed(const state& now, const cup_model& model, size_t round) {
+  return refusal{
+    CONFLICT,
+    phrase("cup.round-fixed",
+           "{round} has already been drawn, so its teams and size cannot change. Cancel its "
+           "draw first, withdraw a team, or let a new team enter in a later round.",
+           {{"round", name_of_round(parts_of_cup(now), model, round)}})};
+}
+
 /// A round that has been drawn or played must keep its teams and its number of ties or groups.
 std::optional<refusal> check_fixed_rounds(const state& now, const cup_model& before,
                                           const cup_model& after) {
@@ -59,12 +68,7 @@ std::optional<refusal> check_fixed_rounds(const state& now, const cup_model& bef
       continue;
     if (round >= after.bracket.rounds.size() || (is_drawn && !after.state.draws[round])
         || shape(before.state.format, round) != shape(after.state.format, round))
-      return refusal{
-        CONFLICT,
-        phrase("cup.round-fixed",
-               "{round} has already been drawn, so its teams and size cannot change. Cancel its "
-               "draw first, withdraw a team, or let a new team enter in a later round.",
-               {{"round", name_of_round(parts_of_cup(now), before, round)}})};
+      return round_is_fixed(now, before, round);
   }
   return std::nullopt;
 }
@@ -298,6 +302,10 @@ decided<event> fixture_manager::decide(const state& now, const CupUpdate& messag
   if (is_relative && !message.has_format())
     format.set_places(places_after_update(stored, message));
   const auto fixed = last_fixed_round(now);
+  for (uint32_t round = 0; round < fixed; ++round)
+    for (const auto& key : stored.rounds(static_cast<int>(round)).entrants())
+      if (std::ranges::contains(message.remove_teams(), key))
+        return tl::unexpected{round_is_fixed(now, model_of_cup(parts_of_cup(now)), round)};
   // After the first draw, a team that leaves cannot leave a free place.
   if (fixed > 0 && std::cmp_greater(format.places(), teams.size()))
     format.clear_places();

@@ -119,7 +119,7 @@ async function applyAndRenew() {
 /** Taps a button that the guide names. */
 async function tapLabel(taps, label, within = taps.page) {
   await read(within, label);
-  await taps.tap(label, within);
+  await taps.tap(new RegExp(`^${label}`, 'u'), within);
 }
 
 async function startWithPlaces(taps) {

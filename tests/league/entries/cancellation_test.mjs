@@ -28,7 +28,7 @@ async function cancel(x, team, reason) {
   return (await x.must('POST', '/team-decisions', { plan })).decision;
 }
 
-const undo = (x, decision) => x.ask('POST', `/team-decisions/${decision}/undo`, {});
+const undo = (x, decision) => x.ask('POST', `/team-decisions/${decision}/undo`, { team: 'elm' });
 const listed = async x =>
   (await x.must('GET', '/entries')).teams.map(y => `${y.name} ${y.cancelled ? 'cancelled' : y.payment}`).join(', ');
 const playing = async x => (await x.must('GET', x.season.path(101, last, '/cup'))).teams.map(y => y.name).join(', ');

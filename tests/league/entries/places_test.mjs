@@ -31,7 +31,6 @@ test('approvals fill a tournament that starts empty, and the list shows who has 
   const empty = await x.must('GET', cup);
   assert.deepEqual([empty.teams, empty.stages[0].teams, empty.stages[0].ready_to_draw], [[], [], false]);
   assert.equal(empty.stages.flatMap(y => y.planned).length, 31);
-  assert.deepEqual((await x.must('GET', `${cup}/forecast`)).teams, []);
   assert.equal(codeOf(await x.ask('POST', `${cup}/draws`, {})), 'cup.too-few-entrants');
   assert.ok((await x.must('GET', `/seasons/${last}`)).divisions.some(y => y.division.league === 'vale.101'));
 
@@ -49,6 +48,7 @@ test('approvals fill a tournament that starts empty, and the list shows who has 
   for (const team of ['Elm', 'Fir', 'Oak']) assert.equal((await x.approve(await x.enter(team))).status, 200);
   await x.approve(await x.enter('Yew'), { without_fee: true });
   assert.deepEqual(keysIn((await x.must('GET', cup)).stages[0]), ['elm', 'fir', 'oak', 'yew']);
+  assert.deepEqual((await x.must('GET', `${cup}/forecast`)).teams, []);
   const pay = (team, minor_units) => ({ team, amount: { minor_units, currency: 'GBP' } });
   await x.must('POST', '/money/payments', { payments: [pay('elm', 4000), pay('fir', 1500)] });
   // A later charge with the same title is not the entry's fee.
@@ -75,7 +75,7 @@ test('a team that is taken out leaves a free place, and is not listed in public'
 
   await update({ remove_teams: ['guest4'] });
   assert.deepEqual(ties(await x.must('POST', `${cup}/draws`, {})), ['guest2 v guest3']);
-  assert.equal((await x.ask('PATCH', cup, { teams: guests(3), remove_teams: ['guest1'] })).status, 400);
+  assert.equal((await x.ask('PATCH', cup, { teams: guests(3), remove_teams: ['guest1'] })).status, 422);
 
   const drawn = await createCup(x, 102, { places: 4 }, guests(4));
   await x.must('POST', `${drawn}/draws`, {});
