@@ -352,6 +352,40 @@ test('a later tournament keeps its guests apart from earlier ones, and the site 
   assert.doesNotMatch(await visitor.innerText('.home-cup:has-text("U9 Autumn")'), /Finished/u);
 });
 
+test('an organiser without a league starts from places, and draws fewer teams from a hat', async () => {
+  const page = await open(await site.signUp('Fives'), '/#/office/new?name=Fives');
+  await tap(page, 'Start a tournament');
+  await enter(page, { places: '16' });
+  await page.selectOption('[name=players]', { label: 'Adults' });
+  await tap(page, 'Create tournament');
+  await tap(page, 'Open form');
+  await sees(page, 'Places taken: 0 of 16');
+
+  const visitor = await open('', pageOf('fives.101', 'table'));
+  for (const [name, text] of Object.entries({ table: 'Final', fixtures: 'Pitch 1', forecast: 'No forecast yet' })) {
+    await visitor.goto(site.base + pageOf('fives.101', name));
+    await sees(visitor, text);
+  }
+
+  await page.goto(site.base + pageOf('fives.101', 'cups/manage'));
+  await tap(page, 'Change teams');
+  await enter(page, { guests: names.slice(0, 6).join('\n') });
+  await tap(page, 'Save 6 teams');
+  await sees(page, 'Places taken: 6 of 16');
+  await check(page, 'free-places');
+  await tap(page, /^Enter draw from a hat/u);
+  await sees(page, '10 places are still free');
+  for (const name of names.slice(0, 6)) await tap(page, name);
+  await check(page, 'fewer-teams');
+  await tap(page, 'Confirm draw');
+  await sees(page, 'On the day');
+  const { stages } = await api('GET', `${pathOf('fives.101')}/cup`);
+  assert.deepEqual(
+    stages.map(x => `${x.name} ${x.groups.length || x.ties.length}`),
+    ['Group stage 2', 'Semi-finals 2', 'Final 1']
+  );
+});
+
 test('the screen keeps its device awake until it is closed', async () => {
   const page = await open('', pageOf(sixes, 'fixtures'), television);
   await page.evaluate(() => {

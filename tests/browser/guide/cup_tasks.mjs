@@ -104,6 +104,12 @@ describe('cups', () => {
     assert.deepEqual([...new Set(dates.filter(isFree))].sort(), dates);
   });
 
+  it('without email, a tournament with free places says how to add its teams', async () => {
+    const page = await secretary();
+    await open(page, 'Cups', 'Start a tournament');
+    await sees(page, 'Teams cannot apply themselves, because this server cannot send email.');
+  });
+
   it('cup dates more than a year ahead are all used, and a midweek tie is in the evening', async () => {
     const page = await secretary();
     const proposed = await page.evaluate(async () => {

@@ -150,7 +150,7 @@ async function approveAll(taps, count) {
 async function fillTournament() {
   const league = await EntryLeague.create(site, 'park');
   await league.must('PATCH', '/v1/leagues/park.1/rules', { disclosure: { audience: 'EVERYBODY' } });
-  const page = await visit(`/league/park.1/${last}/weekend`, league.admin);
+  const page = await visit(`/league/park.1/${last}/weekend`, league.admin, { viewport: { width: 390, height: 844 } });
   const taps = new Taps(page);
   await startWithPlaces(taps);
 
@@ -176,6 +176,7 @@ async function fillTournament() {
   for (const name of dropped) {
     await read(beside(page, name), 'Cancel entry');
     await taps.tap(`Cancel entry: ${name}`);
+    await page.locator('.decision-preview').waitFor();
     await taps.tap(page.locator('.panel [type=submit]'));
     await read(beside(page, name), 'Cancelled');
     await league.emailTo(league.mailOf(name), /has cancelled the entry/u);

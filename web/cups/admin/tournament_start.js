@@ -135,8 +135,8 @@ export class TournamentForm extends Component {
         maxlength: longestName,
         placeholder: words.example
       }),
-      areaField({ ...field('guests'), rows: 8, autocorrect: 'off', spellcheck: false, note: publishedName() }),
       placesField(answers, change),
+      areaField({ ...field('guests'), rows: 8, autocorrect: 'off', spellcheck: false, note: publishedName() }),
       teams.length > 0 &&
         details(
           {},

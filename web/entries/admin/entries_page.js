@@ -10,6 +10,7 @@ import { copy } from '../../shared/clipboard.js';
 import { to, toLeague } from '../../shared/route.js';
 import { day } from '../../shared/words.js';
 import { Form, openAfterSave } from '../../signed_in/forms.js';
+import { announce } from '../../signed_in/last_change.js';
 import { pyramidFor, pyramidPath, readLeagueSeason } from '../../signed_in/league_season.js';
 import { send } from '../../signed_in/outbox.js';
 import { InlineEditor, page } from '../../signed_in/setup_pieces.js';
@@ -42,7 +43,12 @@ function RemovalForm({ where, form, close }) {
 
 /** @param {{where: Where, team: Api.EnteredTeam, close: () => void}} properties */
 function CancellationForm({ where, team: { form, team, name }, close }) {
-  const onDone = () => refreshed(close());
+  /** @param {string} text */
+  const onDone = text => {
+    // The row moves to the end of the list.
+    announce({ text });
+    refreshed(close());
+  };
   return el(CancelEntryForm, { pyramid: pyramidFor(where), form, team, name, onDone, onCancel: close });
 }
 
@@ -96,7 +102,7 @@ export class EntriesPage extends Component {
     const { name, mail, contact, text } = entry?.applicant ?? {};
     return div(
       { class: 'entry-item' },
-      row({ title, detail }, ...entryBadges(item)),
+      row({ title, detail }, entryBadges(item)),
       entryText([name, mail, contact].filter(Boolean).join(' · ')),
       entryText(canReject ? text : entry?.reason),
       entry?.outcome?.needs_matches && hint(texts.needsMatches),
@@ -208,15 +214,17 @@ export class EntriesPage extends Component {
     const season = readLeagueSeason(where, true);
     if (!source.data || !season.data) return page(texts.title, instead(source.data ? season : source, texts.theForms));
     const { forms, sends_email } = source.data;
+    const isForNewCup = where.rest[0] === 'new' && this.state.open === 'new';
     const hasRenewal = forms.some(x => x.terms.kind === 'RENEWAL' && x.terms.season === where.season);
     return page(
       texts.title,
       div(
-        { class: 'card stack' },
+        { class: 'card stack entry-editors' },
+        isForNewCup && p({}, texts.forNewCup),
         !sends_email && hint(texts.noEmail),
         buttonRow(
           sends_email && this.opener('new', texts.create, '', 'main'),
-          !hasRenewal && divisionOptions(season.data).length > 0 && this.opener('renewal', texts.renewal.ask, '', '')
+          !hasRenewal && !isForNewCup && divisionOptions(season.data).length > 0 && this.opener('renewal', texts.renewal.ask, '', '')
         ),
         this.editor('new', FormEditor),
         this.editor('renewal', FormEditor, { isRenewal: true })

@@ -1,4 +1,5 @@
 // The rows of a form's list: its applications, and its approved teams with their fees.
+import { span } from '../../components/elements.js';
 import { badge } from '../../components/pieces.js';
 import { money } from '../../shared/money_words.js';
 import { texts } from '../texts/entries.js';
@@ -47,10 +48,10 @@ export function entryRows({ applications, teams }, form) {
 const hasFee = ({ team }) => Boolean(team && team.payment !== 'NO_FEE');
 
 /** @param {EntryRow} row */
-export const entryBadges = row => [
+export const entryBadges = row => span({ class: 'entry-badges' },
   badge(texts.stages[row.stage], stageColours[row.stage]),
   row.team && hasFee(row) && badge(texts.payments[row.team.payment], paymentColours[row.team.payment])
-];
+);
 
 /** @param {EntryRow} row */
 export const stillToPay = ({ team }) => Number(team?.unpaid?.minor_units) > 0 && texts.stillToPay(money(team?.unpaid));
