@@ -1,13 +1,14 @@
 // Who owes what, with the treasurer's three everyday tasks.
-import { action, buttonRow, confirmation, hint, panel, row, rowList } from '../components/controls.js';
+import { action, buttonRow, confirmation, hint, panel, problem, row, rowList } from '../components/controls.js';
 import { a, Component, div, el, h2, section, strong } from '../components/elements.js';
 import { empty } from '../components/pieces.js';
 import { birthday } from '../shared/words.js';
 import { sendsMail } from '../signed_in/catalogue.js';
 import { openAfterSave } from '../signed_in/forms.js';
+import { send } from '../signed_in/outbox.js';
 import { ChargeForm } from './charge_form.js';
 import { PaymentForm, ReminderForm } from './club_forms.js';
-import { amountText, toMoney } from './money_data.js';
+import { amountText, moneyPath, toMoney } from './money_data.js';
 import { texts } from './texts/treasury.js';
 import { tile } from '../components/figures.js';
 
@@ -41,7 +42,7 @@ function totalTile(balances, field) {
 export class BalancesTab extends Component {
   /** @param {string} open */
   opener(open) {
-    return () => this.setState({ open, saved: '' });
+    return () => this.setState({ open, saved: null, refused: '' });
   }
 
   /** @param {string} name The properties that every form gets. */
@@ -49,8 +50,28 @@ export class BalancesTab extends Component {
     return {
       ...this.props,
       cancel: this.opener(''),
-      done: saved => this.setState(state => ({ saved, open: openAfterSave(state.open, name) }))
+      done: (text, batch) =>
+        this.setState(state => ({
+          saved: { text, batch, isInList: name.startsWith('payment/') },
+          open: openAfterSave(state.open, name)
+        }))
     };
+  }
+
+  /** @param {number} batch */
+  async undoCharge(batch) {
+    const path = /** @type {const} */ (`${moneyPath(this.props.where)}/reversals`);
+    const { ok, body } = await send({ method: 'POST', path, body: { batch }, label: texts.undo });
+    this.setState(ok ? { saved: { text: texts.chargeUndone }, refused: '' } : { refused: body.detail });
+  }
+
+  /** @param {{text: string, batch?: number}} saved */
+  confirm({ text, batch }) {
+    return confirmation(
+      text,
+      batch ? action(texts.undo, () => this.undoCharge(batch), 'small') : null,
+      action(texts.close, this.opener(this.state.open), 'small')
+    );
   }
 
   /** @param {Api.ClubBalance} club */
@@ -75,7 +96,7 @@ export class BalancesTab extends Component {
   }
 
   /** @param {this['props']} properties */
-  render({ where, balances }, { open = '', saved = '' }) {
+  render({ where, balances }, { open = '', saved, refused }) {
     const { clubs, proposed, settings } = balances;
     if (clubs.length === 0) return empty(texts.noTeams, texts.noTeamsHelp);
     const debtors = clubs.filter(x => Number(x.balance) > 0);
@@ -87,6 +108,8 @@ export class BalancesTab extends Component {
         !settings.bank_details &&
         !settings.payment_link &&
         hint(a({ href: toMoney(where, 'money', 'details') }, texts.detailsMissing)),
+      saved && !saved.isInList && this.confirm(saved),
+      problem(refused),
       form
         ? section({ class: 'card stack' }, h2({}, texts[open]), el(form, { ...this.formProperties(open), debtors }))
         : buttonRow(
@@ -102,7 +125,8 @@ export class BalancesTab extends Component {
           x => x.team
         )
       ),
-      div({ class: 'money-saved' }, confirmation(saved, action(texts.close, this.opener(open), 'small')))
+      // The club's row moves when it has paid, so this confirmation stays in view.
+      saved?.isInList && div({ class: 'money-saved' }, this.confirm(saved))
     ];
   }
 }

@@ -7,6 +7,8 @@ import { leagueEntry, refreshLeague } from '../shared/league_data.js';
 import { exactMoney } from '../shared/money_words.js';
 import { go, pyramidOf, toLeague } from '../shared/route.js';
 import { toMinorUnits } from '../signed_in/amounts.js';
+import { teamPath } from '../signed_in/catalogue.js';
+import { send } from '../signed_in/outbox.js';
 import { texts } from './texts/treasury.js';
 
 /** @import { Where } from '../shared/route.js' */
@@ -33,6 +35,13 @@ export const currencyQuery = ({ query }) =>
   query.has('currency') ? `?currency=${encodeURIComponent(query.get('currency') ?? '')}` : '';
 
 /**
+ * @param {Where} where
+ * @param {string} team
+ */
+export const statementPath = (where, team) =>
+  /** @type {const} */ (`${teamPath(where, team)}/statement${currencyQuery(where)}`);
+
+/**
  * The address of another page, in the same currency.
  * @param {Where} where
  * @param {(string | number)[]} names
@@ -50,6 +59,17 @@ export const amountText = (units, reply) => exactMoney({ minor_units: units, cur
  * @param {string} currency
  */
 export const typedAmount = (text, currency) => ({ minor_units: toMinorUnits(text, currency), currency });
+
+/**
+ * Sends a command with fields that a server refuses until its upgrade is finished, and then without them.
+ * @param {any} command As for `send`.
+ * @param {object} olderBody
+ * @returns {Promise<import('../signed_in/outbox.js').Outcome>}
+ */
+export async function sendOrFallBack(command, olderBody) {
+  const outcome = await send(command);
+  return outcome.body.phrase?.code === 'revision.upgrade-unfinished' ? send({ ...command, body: olderBody }) : outcome;
+}
 
 /** A fine reaches the accounts a moment after its command is accepted. */
 export const refreshSoon = () => setTimeout(refreshLeague, 800);
@@ -91,8 +111,12 @@ export const currencyChooser = ({ currency, currencies }) =>
     })
   );
 
-/** @param {{league: string}} where On paper, the league's name replaces the division's. */
-export function letterhead({ league }) {
+/**
+ * On paper, the league's name replaces the division's.
+ * @param {{league: string}} where
+ * @param {string} [issuedName] The name that the league had when it issued a document.
+ */
+export function letterhead({ league }, issuedName) {
   const entry = leagueEntry(league);
-  return p({ class: 'letterhead' }, strong({}, entry?.pyramid_name || entry?.name));
+  return p({ class: 'letterhead' }, strong({}, issuedName || entry?.pyramid_name || entry?.name));
 }

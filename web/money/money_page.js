@@ -10,6 +10,7 @@ import { ask } from '../signed_in/outbox.js';
 import { BalancesTab } from './balances_tab.js';
 import { BankTab } from './bank_tab.js';
 import { decimalsNotice } from './decimals_notice.js';
+import { accountWarnings } from './document_settings.js';
 import { FinesTab } from './fines_tab.js';
 import { currencyChooser, currencyQuery, moneyPath, refreshSoon, toMoney } from './money_data.js';
 import { SettingsTab } from './settings_tab.js';
@@ -74,6 +75,7 @@ export function MoneyPage({ where }) {
       : (instead(source, texts.theAccounts, 6) ?? [
           joinedLeagues(where),
           decimalsNotice(where, balances),
+          accountWarnings(where),
           currencyChooser(balances),
           el(parts[tab], { where, balances, key: tab + currencyQuery(where) })
         ])

@@ -1,4 +1,4 @@
-// How clubs pay, and when they are reminded.
+// How clubs pay, and when they are reminded, with the settings of their documents.
 import { areaField, confirmation, numberField, pair, selectField, textField } from '../components/controls.js';
 import { a, Component, el, h2, p, section } from '../components/elements.js';
 import { toLeague } from '../shared/route.js';
@@ -6,6 +6,7 @@ import { sendsMail } from '../signed_in/catalogue.js';
 import { administers } from '../signed_in/committee.js';
 import { Form } from '../signed_in/forms.js';
 import { send } from '../signed_in/outbox.js';
+import { LetterheadForm, NumbersForm } from './document_settings.js';
 import { bound, currencyField, currencyOf, moneyPath } from './money_data.js';
 import { texts as all } from './texts/treasury.js';
 
@@ -45,7 +46,7 @@ export class SettingsTab extends Component {
   }
 
   /** @param {this['props']} properties */
-  render({ where }, { saved, reminder_days: interval }) {
+  render({ where, balances }, { saved, reminder_days: interval }) {
     const intervals = [...new Set([0, 7, 14, 28, Number(interval)])].map(x => [x, x ? texts.every(x) : texts.never]);
     return [
       section(
@@ -63,6 +64,8 @@ export class SettingsTab extends Component {
           confirmation(saved)
         )
       ),
+      el(LetterheadForm, { where, settings: balances.settings }),
+      el(NumbersForm, { where }),
       administers(where) && p({}, a({ href: toLeague(where, 'money', 'sponsors') }, texts.sponsors))
     ];
   }

@@ -2,7 +2,7 @@
 import { action, buttonRow, pair, problem, textField } from '../components/controls.js';
 import { read } from '../components/data.js';
 import { dataTable } from '../components/data_table.js';
-import { Component, div, h2, section } from '../components/elements.js';
+import { Component, div, el, h2, section } from '../components/elements.js';
 import { language } from '../components/language.js';
 import { instead } from '../components/pieces.js';
 import { pyramidOf } from '../shared/route.js';
@@ -10,6 +10,7 @@ import { birthday } from '../shared/words.js';
 import { saveFile, transfer } from '../signed_in/save_file.js';
 import { later } from '../signed_in/weeks.js';
 import { sumTable } from './documents.js';
+import { dateAfter, FinancialYears } from './financial_years.js';
 import { amountText, bound, letterhead, moneyPath } from './money_data.js';
 import { texts as all } from './texts/treasury.js';
 
@@ -36,7 +37,8 @@ function tables(summary) {
           keyOf: x => x.name,
           columns: [
             { title: all.club, cell: x => x.name },
-            ...fields.map(field => ({
+            // What a club owes comes first, because a phone shows only the first columns.
+            ...['closing', ...fields.filter(x => x !== 'closing')].map(field => ({
               title: texts.fields[field],
               class: 'n',
               cell: x => amountText(x[field], summary)
@@ -53,8 +55,9 @@ function tables(summary) {
 export class SummaryTab extends Component {
   constructor(properties) {
     super(properties);
-    const to = this.props.balances.date;
-    this.state = { from: later(to, -364), to, failed: '' };
+    const { date, closed_years: closed } = this.props.balances;
+    const from = dateAfter(closed) || later(date, -364);
+    this.state = { from, to: from > date ? from : date, failed: '' };
   }
 
   /** @param {string} query */
@@ -73,6 +76,10 @@ export class SummaryTab extends Component {
   render({ where, balances }, { from, to, failed }) {
     const query = new URLSearchParams({ from, to, currency: balances.currency }).toString();
     const source = read(`${moneyPath(where)}/summary?${query}`);
+    const show = period => {
+      this.setState(period);
+      scrollTo(0, 0);
+    };
     return [
       letterhead(where),
       section(
@@ -88,7 +95,8 @@ export class SummaryTab extends Component {
           problem(failed)
         )
       ),
-      instead(source, all.theAccounts, 6) ?? tables(source.data)
+      instead(source, all.theAccounts, 6) ?? tables(source.data),
+      el(FinancialYears, { where, balances, show })
     ];
   }
 }
