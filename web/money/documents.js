@@ -81,7 +81,9 @@ export function statementLines(statement, addressOf) {
         ]
       })
     );
-  const { closed_until: closed, lines, earlier, opening } = statement;
+  const { closed_until: closed, earlier, opening } = statement;
+  // Credit that has moved between the club's own teams changes nothing for the club.
+  const lines = statement.lines.filter(x => x.entry.kind !== 'CREDIT_MOVED' || Number(x.amount) !== 0);
   const isCut = closed && !lines.some(x => x.entry.date <= closed);
   const forward = isCut ? [{ text: texts.broughtForward(birthday(closed)), balance: opening }] : [];
   const unpaid = earlier.filter(x => Number(x.unpaid) > 0);

@@ -251,9 +251,6 @@ std::vector<ClubStatement> club_accounts::collect(const std::string& currency,
       if (auto& own = *line.mutable_entry()->add_parts() = part; own.name().empty())
         own.set_name(name_of(part.team()));
       line.set_amount(line.amount() + part.amount());
-      // Credit that has moved within the club is not worth a line.
-      if (line.amount() == 0 && entry->kind() == MoneyEntry::CREDIT_MOVED)
-        lines.RemoveLast();
     }
   for (size_t i = 0; i < out.size(); ++i) {
     out[i].set_currency(currency);

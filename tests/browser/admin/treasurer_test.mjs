@@ -4,7 +4,7 @@ import { after, before, test } from 'node:test';
 import { checkPage, leavePicture, RealBrowser, sizes } from '../../support/browser/real_browser.mjs';
 import { Taps } from '../../support/browser/taps.mjs';
 import { HostingSite } from '../../support/league/hosting_site.mjs';
-import { becomes, inDays, MoneyLeague } from '../../support/league/money_league.mjs';
+import { becomes, inDays, MoneyLeague, pounds } from '../../support/league/money_league.mjs';
 import { addAccount } from '../../support/league/old_leagues.mjs';
 import { password } from '../../support/league/privacy_league.mjs';
 
@@ -175,5 +175,107 @@ test("a reminder's link opens the club's statement, and an invoice prints withou
   await leavePicture(phone, 'treasurer-invoice-paper');
   assert.match(await phone.innerText('body'), /Town League\s+Invoice INV-00\d\d.*£240\.00.*12-34-56.*ASHF1\d\d/su);
   assert.equal(await phone.locator('.button:visible').count(), 0);
+  assert.deepEqual(browser.watched.complaints, []);
+});
+
+/** A league with a treasurer, who is signed in on a phone. */
+async function newTreasurer(prepare) {
+  const x = await MoneyLeague.open(site);
+  await prepare(x);
+  await addAccount(site, 'op', `${x.key}/tess`, 'VIEWER', { duties: ['treasurer'] });
+  return { x, taps: new Taps(await signedIn('tess', x)) };
+}
+
+test("a part payment, and then half of one team's fee back, take at most 20 taps", async t => {
+  const { x, taps } = await newTreasurer(async y => {
+    await y.send('PATCH', `/v1/pyramids/${y.key}/clubs/ashford`, { add_teams: ['fir'] });
+    await y.configure({ address: '1 High Street\nTown TN1 2AB', tax_note: 'Not registered for VAT' });
+    await y.charge(120);
+    await y.send('POST', y.teamPath('elm', '/fines'), { amount: pounds(25), reason: 'No nets' });
+    await y.settle();
+  });
+  await taps.tap('Record payment from Ashford');
+  await taps.fill('Amount', 300);
+  await taps.tap('Record payment');
+  await sees('Recorded £300.00', taps.page);
+  await taps.tap('Ashford');
+  // The first guess of someone who wants to give money back.
+  await taps.tap('Record refund');
+  await taps.fill('Amount', 60);
+  await sees('After this refund they would owe £145.00.', taps.page);
+  await checkBothSizes('refund', taps.page);
+  await taps.tap('Reduce a charge instead');
+  await taps.choose('charge', 'Fir: Entry fee, £120.00 (INV-0001)');
+  await taps.tap('Half (£60.00)');
+  await sees('Ashford will owe £25.00.', taps.page);
+  await checkBothSizes('reduce', taps.page);
+  await taps.tap('Issue credit note');
+  await sees('Credit note ADJ-0001 reduced the charge for Fir by £60.00.', taps.page);
+  taps.assertAtMost(20);
+  t.diagnostic(`${taps.count} taps`);
+  assert.equal((await x.owed()).Ashford, 25);
+
+  await x.send('PATCH', `/v1/pyramids/${x.key}/clubs/ashford`, { name: 'Ashton', remove_teams: ['fir'] });
+  await x.configure({ address: '2 Low Street' });
+  await taps.page.reload();
+  await taps.tap('Payment');
+  await sees('Receipt REC-0001', taps.page);
+  assert.match(await taps.page.innerText('.money-document'), /1 High Street.*Ashford.*Total\s+£300\.00.*for VAT/su);
+  await checkBothSizes('receipt', taps.page);
+});
+
+test('a repeated charge is questioned and undone, and an exact payment goes to its invoice', async () => {
+  const { x, taps } = await newTreasurer(y => y.charge(120, { teams: ['ash', 'elm', 'bay'], due: inDays(-1) }));
+  await taps.tap('Charge teams');
+  await taps.fill('Amount per team', 120);
+  await taps.fill('Description', 'Entry fee');
+  await taps.tap('Charge 8 teams');
+  await sees('3 teams already have this charge.', taps.page);
+  await checkBothSizes('repeated', taps.page);
+  await taps.tap('Charge only the 5 other teams');
+  await sees('Charged 5 teams £120.00 each.', taps.page);
+  await checkBothSizes('charged', taps.page);
+  await taps.tap('Undo');
+  await sees('The charge was reversed for every club.', taps.page);
+  assert.deepEqual(await x.owed(), { Ashford: 240, Bay: 120 });
+
+  await x.charge(30, { teams: ['bay'], title: 'Levy' });
+  await taps.tap('Record payment from Bay');
+  await taps.fill('Amount', 30);
+  await sees('The amount matches this invoice.', taps.page);
+  await checkBothSizes('invoice-choice', taps.page);
+  await taps.tap('Record payment');
+  await sees('Recorded £30.00', taps.page);
+  assert.deepEqual((await x.statement('bay')).lines.map(y => y.unpaid), ['12000', '0', '0']);
+});
+
+test('a year is closed and read again, and the next invoice number is set', async () => {
+  const { x, taps } = await newTreasurer(async y => {
+    await y.charge(120, { all_teams: true, date: '2023-09-01' });
+    await y.pay('bay', 120, { date: '2023-09-02', title: 'Cheque' });
+    await y.charge(15, { teams: ['bay'], date: '2024-09-01', title: 'Levy' });
+  });
+  await taps.tap('Summary');
+  await taps.tap('Close financial year');
+  await taps.fill('Last day of the year', '2025-06-30');
+  await checkBothSizes('closing', taps.page);
+  await taps.tap(/^Close the year to/u);
+  await taps.tap(/^Show year to/u);
+  await sees('Levy', taps.page);
+  const owed = await taps.page.getByRole('columnheader', { name: 'Owed at end' }).boundingBox();
+  assert.ok(owed.x + owed.width <= sizes.phone.width);
+  await taps.tap('Set-up');
+  await taps.fill('Invoice (INV)', 500);
+  await taps.tap('Save numbers');
+  await sees('The next documents get these numbers.', taps.page);
+  assert.equal((await x.charge(1, { teams: ['bay'] }))[0].document, 'INV-0500');
+  await taps.tap('Clubs');
+  await taps.tap('Bay');
+  await sees('Brought forward from', taps.page);
+  await checkBothSizes('closed-statement', taps.page);
+  await taps.tap('Show closed years');
+  await taps.tap('Payment: Cheque');
+  await sees('Receipt REC-0001', taps.page);
+  assert.deepEqual(await taps.page.locator('main button').allInnerTexts(), ['Print']);
   assert.deepEqual(browser.watched.complaints, []);
 });

@@ -29,7 +29,9 @@ test('teams are charged, and a payment is recorded, imported and reversed', asyn
 
   await press(page, 'Clubs', 'Northgate Rovers');
   await read(page, 'Print', 'Record refund', 'Write off debt');
-  await press(page, 'Issue fine');
+  await press(page, 'Reduce charge');
+  await read(page, 'Team and charge', 'Issue credit note');
+  await press(page, 'Cancel', 'Issue fine');
   await fill(page, { Amount: '7', Reason: 'No corner flags' });
   await press(page, 'Issue fine', 'Fine: No corner flags', 'Reverse entry', 'Reverse INV-1');
   await read(page, 'Reversed');
@@ -48,8 +50,10 @@ test('the tariff is set, and the summary and sponsors are found', async () => {
   await press(page, 'Save tariff');
   await sees(page, 'The tariff applies from now on.');
   await press(page, 'Summary');
-  await read(page, 'Pitch hire', 'Download spreadsheet');
-  await press(page, 'Set-up', 'Set up sponsors');
+  await read(page, 'Pitch hire', 'Download spreadsheet', 'Close financial year');
+  await press(page, 'Set-up');
+  await read(page, 'League’s address', 'Next numbers');
+  await press(page, 'Set up sponsors');
   await read(page, 'Sponsors', 'Add sponsor');
   await open(page, 'Settings', 'League details', 'Advanced');
   await read(page, 'Players are paid wages');

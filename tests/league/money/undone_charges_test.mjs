@@ -15,15 +15,8 @@ async function openLeague(t) {
   };
   x.concede = number => x.step('POST', `${x.at(1)}/results`, { number, score: { award: 'TO_HOME' } });
   x.fine = amount => x.step('POST', x.teamPath('bay', '/fines'), { amount: pounds(amount), reason: 'No team sheet' });
-  x.history = async kind => {
-    await x.settle();
-    return (await x.get(`${x.season}/history?kinds=${kind}`)).entries;
-  };
   x.states = async () => (await x.history('FINE')).map(y => y.state);
-  x.undo = async (kind, index = 0) => {
-    const { undo } = (await x.history(kind))[index];
-    await x.step(undo.method, undo.path, undo.body ? JSON.parse(undo.body) : undefined);
-  };
+  x.undo = async (kind, index = 0) => x.undoEntry((await x.history(kind))[index]);
   x.invoices = async () => {
     const { club, lines } = await x.statement('bay');
     return [club, ...lines.filter(y => y.entry.document.startsWith('INV')).map(y => [y.entry, y.unpaid])];
@@ -37,7 +30,8 @@ for (const [name, treat] of Object.entries({
   unpaid: () => {},
   waived: x => x.reverse(1),
   'written off': x => x.pay('bay', 25, { kind: 'WRITE_OFF' }),
-  'partly paid': x => x.pay('bay', 10)
+  'partly paid': x => x.pay('bay', 10),
+  'written off and then reduced': async x => [await x.pay('bay', 20, { kind: 'WRITE_OFF' }), await x.reduce(1, 'bay', 10)]
 }))
   test(`a fine that was ${name} comes back as it was when the removal of its result is undone`, async t => {
     const { site, x } = await openLeague(t);

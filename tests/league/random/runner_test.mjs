@@ -53,18 +53,14 @@ test('a failure shrinks to its cause, on a single server', simulated, async t =>
   );
 });
 
-test('the known faults in the accounts are found, and no others', simulated, async () => {
+test('next season's entrants and linked entries meet no known fault', simulated, async () => {
   const names = ['apply to enter the league', 'approve an application', 'charge all teams'];
   names.push('play all remaining matches', 'start the next season', "change last season's red cards");
   const wanted = caseOf([...names, ...Object.keys(linkedEntries)]);
   wanted.steps[0].picks = ['NEXT_SEASON'];
   const coverage = new Coverage();
   assert.equal((await playCase(wanted, { coverage })).report, '');
-  // When one of them is fixed, remove it here and from known_failures.mjs.
-  assert.deepEqual(
-    [...coverage.known.keys()],
-    ["all teams include next season's", "a club keeps the advance payment of a leaving team's fee"]
-  );
+  assert.deepEqual([...coverage.known.keys()], []);
 });
 
 test('a command that is always refused is reported, although its action is accepted', simulated, async t => {

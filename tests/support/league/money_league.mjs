@@ -33,6 +33,30 @@ export class MoneyLeague extends TownLeague {
   configure = settings => this.send('PATCH', `${this.money}/settings`, { settings });
   reverse = entry => this.send('POST', `${this.money}/entries/${entry}/reversal`, {});
 
+  status = () => this.get(`${this.money}/status`);
+  close = date => this.send('POST', `${this.money}/closed-years`, { date });
+
+  /** Without an amount, it credits all that is left of the team's share. */
+  async reduce(entry, team, amount) {
+    const body = { team, ...(amount && { amount: pounds(amount) }) };
+    return (await this.send('POST', `${this.money}/entries/${entry}/credit-notes`, body)).entries[0];
+  }
+
+  /** The history's entries of some kinds, newest first. */
+  async history(kinds) {
+    await this.settle();
+    return (await this.get(`${this.season}/history?kinds=${kinds}`)).entries;
+  }
+
+  /** Undoes an entry of the history, and waits for its consequences. */
+  async undoEntry({ undo }) {
+    await this.send(undo.method, undo.path, undo.body ? JSON.parse(undo.body) : undefined);
+    await this.settle();
+  }
+
+  /** The code of the phrase with which a POST below the accounts is refused. */
+  refusalCode = async (path, body) => (await this.refusal('POST', `${this.money}/${path}`, body)).phrase.code;
+
   #polls = 0;
 
   /** Waits for all flows to end. The server caches each answer for a moment, so the limit varies. */

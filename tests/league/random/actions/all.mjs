@@ -15,6 +15,7 @@ import { actions as linkedEntries } from './linked_entries.mjs';
 import { actions as liveScores } from './live_scores.mjs';
 import { actions as matches } from './matches.mjs';
 import { actions as money } from './money.mjs';
+import { actions as moneyCorrections } from './money_corrections.mjs';
 import { actions as operations } from './operations.mjs';
 import { actions as players } from './players.mjs';
 import { actions as referees } from './referees.mjs';
@@ -54,6 +55,7 @@ export const actions = {
   ...liveScores,
   ...matches,
   ...money,
+  ...moneyCorrections,
   ...operations,
   ...players,
   ...referees,

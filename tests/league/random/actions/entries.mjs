@@ -18,7 +18,7 @@ const placesInOrder = invariant('places in an entry form go to applications in o
 const runsWhileKept = invariant("an application's flow runs for exactly as long as the application is kept");
 const keepsTerms = invariant('an entry form takes applications and answers only while it is open and has room');
 const rolloverUsesEntries = invariant("the rollover starts from clubs' answers and approved teams");
-export const chargesThisSeason = invariant('a charge for all teams is for those of this season');
+const chargesThisSeason = invariant('a charge for all teams is for those of this season');
 
 /** @returns {EntryForm[]} */
 const formsOf = ({ records }) => (records.forms ??= []);

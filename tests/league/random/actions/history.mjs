@@ -3,7 +3,7 @@ import { invariant } from '../findings.mjs';
 import { byTeam } from '../model/money.mjs';
 import { counters, openInvoices, restorable, withoutNewIdentifiers } from '../model/undo.mjs';
 import { differences } from '../model/values.mjs';
-import { fineBookOf, followManualFine, readStatements } from './money.mjs';
+import { fineBookOf, followManualFine, followReversals, readStatements } from './money.mjs';
 
 const undoRestores = invariant('an immediate undo restores every read');
 const namesBarrier = invariant('a change that cannot be undone at once names the split or play-off that prevents it');
@@ -50,6 +50,7 @@ function decisionUndoOf(league, entry) {
 async function sendUndo(league, entry, command = undoOf(league, entry)) {
   const reply = await fineBookOf(league).duringUndo(() => league.send(...command));
   if (reply.ok && entry.kind === 'FINE') followManualFine(league, entry.team, command[2]);
+  if (reply.ok && entry.undo.message === 'money.undo') followReversals(league, reply.json);
   return reply;
 }
 

@@ -10,9 +10,9 @@ import { chargeTeams, fineBookOf, followManualFine, moneyPath, readStatements, r
 
 const reversesWriteOff = invariant('reversing a charge reverses its write-off');
 const undoesOwnFine = invariant('undoing a fine leaves an equal fine');
-export const staysPaid = invariant('a fee that was paid in advance stays paid when its team leaves the club');
+const staysPaid = invariant('a fee that was paid in advance stays paid when its team leaves the club');
 
-export const smallAmount = 2500;
+const smallAmount = 2500;
 const largeAmount = 6000;
 
 const pyramid = 'vale';

@@ -6,6 +6,8 @@ import {
   byTeam,
   entriesOf,
   fineFaults,
+  isDerived,
+  movedCreditFaults,
   overdueFaults,
   pounds,
   proposalFaults,
@@ -21,6 +23,7 @@ const ledgersAgree = invariant("a team's ledger has its debt");
 const finesFollow = invariant('fines follow the tariff');
 const proposalsFollow = invariant('proposed fines follow the tariff');
 const writeOffsFollow = invariant('a write-off lasts only while its charge does');
+const creditMoves = invariant('credit moves between teams only for a charge in force');
 const debtsFallDue = invariant('debts become overdue after 14 days');
 const oneAccount = invariant("a club's teams and their duplicates share one account");
 const isDivided = invariant("a payment is divided between its club's teams");
@@ -52,6 +55,19 @@ afterRead(league => {
   for (const key of league.competitions) book.followCompetition(key, season, nowMs, now[key]);
 });
 
+/** A statement with all years. `openLines` are those that the treasury has kept. */
+async function readAllYears(client, path) {
+  const open = await client.must('GET', path);
+  const all = open.closed_until ? await client.must('GET', `${path}?all_years=true`) : open;
+  return { ...all, openLines: [...open.earlier, ...open.lines] };
+}
+
+/** Books the reply to a reversal. */
+export function followReversals(league, { entries }) {
+  const isBooked = x => !isDerived(x) && x.kind !== 'CARRIED' && (x.kind !== 'FINE' || x.parts[0].charges.length > 0);
+  league.booked.push(...entries.filter(isBooked).flatMap(x => x.parts));
+}
+
 /**
  * The clubs' statements. To save requests, one is read again only if its club's balance, its teams' ledgers or the
  * tester's records for it have changed, or once in the step in which it is that club's turn.
@@ -60,16 +76,16 @@ afterRead(league => {
 export function readStatements(league, { only = () => true, isFresh = () => false } = {}) {
   const { client, records, booked, ledgerEntries, now, step } = league;
   const known = (records.statements ??= new Map());
-  const read = async (pyramid, { date, clubs }, listed) => {
+  const read = async (pyramid, { date, clubs, closed_years: closed }, listed) => {
     const isOwn = x => listed.teams.some(y => y.team === x.team);
     const ledgers = listed.teams.map(x => ledgerEntries[x.team]);
     const own = [booked.filter(isOwn).length, fineBookOf(league).fines.filter(isOwn)];
-    const basis = JSON.stringify([date, listed, ledgers, own]);
+    const basis = JSON.stringify([date, closed, listed, ledgers, own]);
     const path = `/v1/leagues/${pyramid}/teams/${listed.team}/statement`;
     const last = known.get(path);
     const hasTurn = clubs[step % clubs.length] === listed && last?.step !== step;
     if (isFresh(listed) || hasTurn || last?.basis !== basis)
-      known.set(path, { ...(await client.must('GET', path)), listed, pyramid, basis, step });
+      known.set(path, { ...(await readAllYears(client, path)), listed, pyramid, basis, step });
     return known.get(path);
   };
   return Promise.all(
@@ -99,6 +115,7 @@ export async function checkMoney(league) {
   await check(proposalsFollow, fines => proposalFaults(Object.values(league.now.money), fines));
   await check(addsUp, fines => balanceFaults(statements, league.booked, fines));
   await check(writeOffsFollow, () => writeOffFaults(statements));
+  await check(creditMoves, () => movedCreditFaults(statements));
   await check(debtsFallDue, () => overdueFaults(statements, league.today));
   await check(oneAccount, () => groupingFaults(statements, league));
   await check(ledgersAgree, () => {
@@ -107,11 +124,11 @@ export async function checkMoney(league) {
   });
 }
 
-async function anyStatement(league, fits = () => true) {
+export async function anyStatement(league, fits = () => true) {
   return league.random.pick((await readStatements(league)).filter(fits).map(x => ({ ...x, team: x.club.team })));
 }
 
-const sendAsTreasurer = (league, pyramid, rest, body) =>
+export const sendAsTreasurer = (league, pyramid, rest, body) =>
   sendAs(league, forMoneyWork(league, pyramid), 'POST', moneyPath(pyramid, rest), body);
 
 export function chargeTeams(league, pyramid, teams, amount) {
@@ -160,9 +177,11 @@ async function importStatement(league) {
 }
 
 /** Fines have their own action. */
+const isReversible = entry => !['FINE', 'CREDIT_MOVED'].includes(entry.kind);
+
 async function reverse(league) {
-  const statement = await anyStatement(league, x => x.lines.some(y => y.entry.kind !== 'FINE'));
-  const { entry, kind } = league.random.pick(entriesOf([statement]).filter(x => x.kind !== 'FINE'));
+  const statement = await anyStatement(league, x => x.lines.some(y => isReversible(y.entry)));
+  const { entry, kind } = league.random.pick(entriesOf([statement]).filter(isReversible));
   // A team that changed club has taken its part of the entry to another statement.
   const entries = entriesOf((await readStatements(league)).filter(x => x.pyramid === statement.pyramid));
   const { ok } = await sendAsTreasurer(league, statement.pyramid, `/entries/${entry}/reversal`, {});
