@@ -10,7 +10,16 @@ import { Form } from '../signed_in/forms.js';
 import { send } from '../signed_in/outbox.js';
 import { reminderOutcomes } from '../signed_in/reminder_outcomes.js';
 import { unpaidInvoices } from './invoices.js';
-import { amountText, bound, currencyOf, moneyPath, refreshSoon, sendOrFallBack, statementPath, typedAmount } from './money_data.js';
+import {
+  amountText,
+  bound,
+  currencyOf,
+  moneyPath,
+  refreshSoon,
+  sendOrFallBack,
+  statementPath,
+  typedAmount
+} from './money_data.js';
 import { texts } from './texts/treasury.js';
 
 /**
@@ -155,7 +164,8 @@ export class ReversalForm extends Component {
     const label = wholeBatch ? texts.reverseBatch(batchSize) : texts.reverseDocument(entry.document);
     const body = { reason: reason.trim() };
     const save = wholeBatch
-      ? () => send({ method: 'POST', path: `${moneyPath(where)}/reversals`, body: { ...body, batch: entry.batch }, label })
+      ? () =>
+          send({ method: 'POST', path: `${moneyPath(where)}/reversals`, body: { ...body, batch: entry.batch }, label })
       : () => send({ method: 'POST', path: `${moneyPath(where)}/entries/${entry.entry}/reversal`, body, label });
     return el(
       Form,

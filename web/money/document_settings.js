@@ -26,7 +26,9 @@ export function accountWarnings(where) {
   ];
 }
 
-/** @extends {Component<{where: Where, settings: Api.MoneySettings}>} */
+/** @typedef {{where: Where, settings: Api.MoneySettings}} LetterheadFormProperties */
+
+/** @extends {Component<LetterheadFormProperties>} */
 export class LetterheadForm extends Component {
   constructor(properties) {
     super(properties);
@@ -57,7 +59,9 @@ export class LetterheadForm extends Component {
   }
 }
 
-/** @extends {Component<{where: Where}>} */
+/** @typedef {{where: Where}} NumbersFormProperties */
+
+/** @extends {Component<NumbersFormProperties>} */
 export class NumbersForm extends Component {
   /** @param {this['props']} properties */
   render({ where }, state) {
@@ -68,7 +72,11 @@ export class NumbersForm extends Component {
     const body = { next_numbers: Object.fromEntries(edited.map(x => [x, Number(state[x])])) };
     /** @param {string} kind */
     const field = kind =>
-      numberField({ ...bound(this, kind, texts.kinds[kind]), value: state[kind] ?? status.next_numbers[kind], required: true });
+      numberField({
+        ...bound(this, kind, texts.kinds[kind]),
+        value: state[kind] ?? status.next_numbers[kind],
+        required: true
+      });
     return section(
       { class: 'card stack' },
       h2({}, texts.title),

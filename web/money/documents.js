@@ -113,7 +113,10 @@ export const sumTable = (title, rows, reply) =>
 
 /** @param {any[][]} facts Names and values. Those without a value are left out. */
 const factList = facts =>
-  dl({ class: 'money-facts' }, ...facts.flatMap(([name, value]) => (value ? div({}, dt({}, name), dd({}, value)) : [])));
+  dl(
+    { class: 'money-facts' },
+    ...facts.flatMap(([name, value]) => (value ? div({}, dt({}, name), dd({}, value)) : []))
+  );
 
 /**
  * The league's details when a document was issued.

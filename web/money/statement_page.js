@@ -8,7 +8,15 @@ import { to } from '../shared/route.js';
 import { me, sendsMail, teamPath } from '../signed_in/catalogue.js';
 import { mayOpen } from '../signed_in/committee.js';
 import { ClubFineForm, PaymentForm, ReminderForm, ReversalForm } from './club_forms.js';
-import { documentBody, documentStatus, documentTitle, howToPay, letterheadOf, statementLines, statementTotals } from './documents.js';
+import {
+  documentBody,
+  documentStatus,
+  documentTitle,
+  howToPay,
+  letterheadOf,
+  statementLines,
+  statementTotals
+} from './documents.js';
 import { allLines, isInForce, reducibleShares, unpaidInvoices } from './invoices.js';
 import { currencyChooser, letterhead, statementPath, toMoney } from './money_data.js';
 import { ReduceForm } from './reduce_form.js';
@@ -31,7 +39,8 @@ const paymentTask = kind => ({ title: texts.record[kind], form: PaymentForm, kin
  * @returns {Task[]}
  */
 function tasksFor(statement, line) {
-  const reduce = reducibleShares(statement, line?.entry).length > 0 ? [{ title: texts.reduce.title, form: ReduceForm }] : [];
+  const reduce =
+    reducibleShares(statement, line?.entry).length > 0 ? [{ title: texts.reduce.title, form: ReduceForm }] : [];
   if (line) {
     // An entry that has left with a closed year can only be read.
     const isCurrent = allLines(statement).some(x => x.entry.entry === line.entry.entry);
@@ -69,7 +78,10 @@ class Tasks extends Component {
       confirmation(saved),
       open
         ? section({ class: 'card stack' }, h2({}, open.title), el(open.form, { ...properties, kind: open.kind }))
-        : buttonRow(...tasks.map(x => action(x.title, opener(x), 'small')), action(texts.print, () => print(), 'small'))
+        : buttonRow(
+            ...tasks.map(x => action(x.title, opener(x), 'small')),
+            action(texts.print, () => print(), 'small')
+          )
     );
   }
 }

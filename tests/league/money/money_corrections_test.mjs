@@ -174,9 +174,9 @@ test('an invoice and a receipt keep their names, shares, address and tax note', 
   await changeClub(x, { name: 'Ashton', remove_teams: ['elm'] });
   for (const team of ['ash', 'bay']) await x.send('PATCH', x.teamPath(team), { name: `New ${team}` });
   await fine(x, 'ash', 1);
-  for (const team of ['ash', 'elm']) await addAccount(server, 'op', `${x.key}/${team}`, 'TEAM_OWNER', { teams: [team] });
+  for (const team of ['ash', 'elm']) await addAccount(server, 'op', `${x.key}/${team}-1`, 'TEAM_OWNER', { teams: [team] });
   const later = 'INV-0003|City League|2 Low Street||Ashton|Fine: No nets|New ash 100';
-  await becomes(() => documents('ash', `${x.key}/ash`), [...issued, later]);
+  await becomes(() => documents('ash', `${x.key}/ash-1`), [...issued, later]);
   assert.deepEqual(await documents('elm'), issued.slice(0, 2));
-  assert.doesNotMatch((await documents('elm', `${x.key}/elm`)).join(), /Ash -?1/u);
+  assert.doesNotMatch((await documents('elm', `${x.key}/elm-1`)).join(), /Ash -?1/u);
 });
