@@ -12,6 +12,16 @@ export const readEntries = where => read(`${pyramidPath(where)}entries`);
  */
 export const toNewEntryForm = cup => toLeague(cup, 'entries', 'new');
 
+/**
+ * The approved entries of a cup. None while they are loading.
+ * @param {import('../signed_in/league_season.js').Where} cup
+ */
+export function entriesOfCup(cup) {
+  const { forms = [], teams = [] } = readEntries(cup).data ?? {};
+  const own = forms.filter(x => x.terms.league === cup.league && x.terms.season === cup.season).map(x => x.form);
+  return teams.filter(x => !x.cancelled && own.includes(x.form));
+}
+
 /** @param {string} pyramid */
 export const readRenewals = pyramid => read(`/v1/pyramids/${encodeURIComponent(pyramid)}/renewals`);
 

@@ -73,6 +73,17 @@ async function enterCup(league, admin) {
   await press(admin, 'Approve application');
   await read(beside(admin, 'Yew Athletic'), 'Approved');
   assert.ok((await league.must('GET', cup)).teams.some(x => x.team === 'yew-athletic'));
+
+  await press(admin, 'Go to the draw', 'Change teams');
+  await fill(admin, { 'Yew Athletic': false });
+  await sees(admin, 'The entry of Yew Athletic stays approved');
+  admin.once('dialog', x => x.accept());
+  await press(admin, 'Cancel', 'Withdraw a team');
+  await fill(admin, { Team: 'Yew Athletic' });
+  await admin.locator('.decision-preview').waitFor();
+  await admin.locator('main [type=submit]').click();
+  await sees(admin, 'Places taken: 2 of 3');
+  await becomes(async () => (await league.stages()).split(', ').at(-1), 'Yew Athletic CANCELLED');
 }
 
 async function visit(address, account, options = { viewport: sizes.phone }) {

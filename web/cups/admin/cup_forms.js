@@ -1,11 +1,13 @@
 // The forms that change a whole cup. Each takes a CupFormContext.
-import { checkField, problem, selectField, textField } from '../../components/controls.js';
-import { Component, el, p } from '../../components/elements.js';
+import { checkField, hint, problem, selectField, textField } from '../../components/controls.js';
+import { Component, div, el, p } from '../../components/elements.js';
 import { phraseText } from '../../components/phrases.js';
+import { CancelEntryForm } from '../../decisions/decision_forms.js';
+import { entriesOfCup, refreshed } from '../../entries/entry_data.js';
 import { audienceNote } from '../../signed_in/audience.js';
 import { send } from '../../signed_in/outbox.js';
 import { teamName } from '../../shared/cup_words.js';
-import { competitionEntries } from '../../shared/league_data.js';
+import { competitionEntries, pyramidFor } from '../../shared/league_data.js';
 import { go, leaguePath, toLeague } from '../../shared/route.js';
 import { cupPath } from './cup_data.js';
 import { tournamentFields, tournamentOf, tournamentValues } from './cup_fields.js';
@@ -58,6 +60,7 @@ export function TeamsForm({ where, season, cup, done, close }) {
   const seedOf = ({ id }) => (entered.includes(id) ? entered.indexOf(id) : entered.length);
   const draw = (choice, change) => {
     const teams = teamRefs(chosenEntrants(listed, choice, season).sort((x, y) => seedOf(x) - seedOf(y)));
+    const dropped = entriesOfCup(where).filter(x => entered.includes(x.team) && teams.every(y => y.team !== x.team));
     // An empty list would mean the present teams.
     const body = teams.length > 0 ? { teams } : { remove_teams: entered };
     const save = () =>
@@ -72,7 +75,8 @@ export function TeamsForm({ where, season, cup, done, close }) {
         cancel: close,
         submit: texts.teams.save(teams.length)
       },
-      cupTeamsField(listed, choice, change)
+      cupTeamsField(listed, choice, change),
+      dropped.length > 0 && hint(texts.teams.haveEntries(dropped.map(x => x.name)))
     );
   };
   return el(Editing, { initial: { ticked: entered, guests: '', revision: cup.revision }, draw });
@@ -97,7 +101,7 @@ export function TimetableForm({ where, season, cup, done, close }) {
 }
 
 /**
- * Shows what a withdrawal does before it is saved.
+ * Shows what a withdrawal does before it is saved. A team that applied has its entry cancelled.
  * @extends {Component<CupFormContext>}
  */
 export class WithdrawForm extends Component {
@@ -133,6 +137,22 @@ export class WithdrawForm extends Component {
     const teams = cup.teams
       .filter(x => x.team === team || cup.withdrawn.every(y => y.team !== x.team))
       .sort((x, y) => x.name.localeCompare(y.name));
+    const teamField = selectField({
+        label: words.team,
+        name: 'team',
+        required: true,
+        value: team,
+        options: [['', matchTexts.result.choose], ...teams.map(x => [x.team, x.name])],
+        change: x => this.setState({ team: x })
+      });
+    const entry = entriesOfCup(where).find(x => x.team === team);
+    if (entry) {
+      const { form, name } = entry;
+      /** @param {string} text */
+      const onDone = text => refreshed(done(text, {}));
+      const cancellation = { pyramid: pyramidFor(where), form, team, name, onDone, onCancel: close };
+      return div({ class: 'stack' }, teamField, el(CancelEntryForm, cancellation));
+    }
     // A result that arrives meanwhile changes the consequences.
     const stamp = competitionAt(season, where)
       ?.fixtures.map(x => x.revision)
@@ -147,14 +167,7 @@ export class WithdrawForm extends Component {
         submit: team ? words.save(teamName(cup, team)) : words.open,
         isDestructive: true
       },
-      selectField({
-        label: words.team,
-        name: 'team',
-        required: true,
-        value: team,
-        options: [['', matchTexts.result.choose], ...teams.map(x => [x.team, x.name])],
-        change: x => this.setState({ team: x })
-      }),
+      teamField,
       textField({
         label: matchTexts.reason,
         name: 'reason',
