@@ -58,9 +58,9 @@ const stepsOf = ({ steps }, kind) => steps.flatMap(x => x[kind] ?? []);
 const ledgerSum = (league, team) => sumOf(league.ledgers.filter(x => x.team === team));
 
 /** What is missing after a decision, by the reads and not by the plan's steps. */
-function unreachedAreas(league, { plan, fees }, { team, to_team, club }) {
+function unreachedAreas(league, { plan, fees }, { team, to_team, club, competitions = league.competitions }) {
   const { now } = league;
-  const stillPlays = league.competitions.flatMap(key =>
+  const stillPlays = competitions.flatMap(key =>
     league.matches(key).filter(x => team && !plan.from_next_season && involves(x, team) && isOpen(x))
   );
   const accountOf = key => now.money.vale.clubs.find(x => x.teams.some(y => y.team === key));
@@ -136,7 +136,11 @@ function mergeAndSeparate(league) {
 
 function cancelAndReinstate(league) {
   const { form, team } = league.random.pick((league.now.entries?.teams ?? []).filter(x => !x.cancelled));
-  return makeAndUndo(league, { kind: 'ENTRY_CANCELLED', form, team }, { team });
+  const { terms } = league.now.entries.forms.find(x => x.form === form);
+  // A team whose entry for a cup is cancelled stays in its division.
+  const cups = terms.season === league.season ? [terms.league] : [];
+  const subject = terms.kind === 'CUP' ? { team, competitions: cups } : { team };
+  return makeAndUndo(league, { kind: 'ENTRY_CANCELLED', form, team }, subject);
 }
 
 /** This one stays in force, so that later actions and undos meet it. */
