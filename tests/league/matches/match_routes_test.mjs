@@ -96,8 +96,10 @@ test('a calendar without dates is empty, so that subscribers lose their old even
   };
   await ask('POST', '/v1/leagues/bare/teams', { team: 'late', name: 'Late' });
   const teams = ['ivy', 'gum'].map(team => ({ team, name: team }));
-  await ask('POST', fixturesOf('bare'), { league_name: 'Bare', teams, fixtures: [{ home: 'ivy', away: 'gum' }] });
-  for (const path of [`${fixturesOf('bare')}.ics`, '/v1/leagues/bare/teams/late/fixtures.ics'])
+  const cup = '/v1/leagues/bare.101/seasons/2099-00';
+  await ask('POST', `${cup}/cup`, { league_name: 'Cup', teams, format: { rounds: [{}] } });
+  await ask('POST', `${cup}/cup/draws`, { seed: 1 });
+  for (const path of [`${cup}/fixtures.ics`, '/v1/leagues/bare/teams/late/fixtures.ics'])
     assert.deepEqual(await read(path), [200, 'BEGIN:VCALENDAR,END:VCALENDAR'], path);
   for (const path of [`${fixturesOf('bare.9')}.ics`, '/v1/leagues/bare/teams/nobody/fixtures.ics'])
     assert.deepEqual(await read(path), [404, undefined], path);

@@ -34,5 +34,5 @@ async function closeAtTimes(league) {
 }
 
 export const actions = {
-  'close a ground at some times': { weight: 1, isCompound: true, run: closeAtTimes }
+  'close a ground at some times': { weight: 2, isCompound: true, run: closeAtTimes }
 };
