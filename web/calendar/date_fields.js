@@ -5,7 +5,7 @@ import { weekdayNames } from '../signed_in/weekday_names.js';
 import { publishedText, removable, replaced, without } from '../signed_in/setup_pieces.js';
 import { texts } from './texts/calendar.js';
 
-export const noDates = { start: '', end: '', reason: '' };
+export const noDates = /** @type {Api.DateRange} */ ({ start: '', end: '', reason: '' });
 
 /** @typedef {(range: any, set: (range: any) => void, name: string) => any} MoreFields */
 

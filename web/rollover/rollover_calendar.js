@@ -68,7 +68,8 @@ export const groundsWithClubClosures = (season, since) =>
           !ground.closed_pitches.some(y => y.pitch === x.pitch && hasDates(x, y.dates))
         : !ground.closed.some(y => hasDates(x, y));
     /** @param {Api.ClosedDays} x */
-    const datesOf = x => ({ start: x.from, end: x.to, reason: '', ...savedTimes(x.times) });
+    const datesOf = x =>
+      /** @type {Api.DateRange} */ ({ start: x.from, end: x.to, reason: '', ...savedTimes(x.times) });
     const added = season.divisions
       .flatMap(entry => entry.closed.filter(x => entry.home_grounds[x.team] === ground.ground_id))
       .flatMap(x => x.days)
