@@ -138,13 +138,13 @@ export class WithdrawForm extends Component {
       .filter(x => x.team === team || cup.withdrawn.every(y => y.team !== x.team))
       .sort((x, y) => x.name.localeCompare(y.name));
     const teamField = selectField({
-        label: words.team,
-        name: 'team',
-        required: true,
-        value: team,
-        options: [['', matchTexts.result.choose], ...teams.map(x => [x.team, x.name])],
-        change: x => this.setState({ team: x })
-      });
+      label: words.team,
+      name: 'team',
+      required: true,
+      value: team,
+      options: [['', matchTexts.result.choose], ...teams.map(x => [x.team, x.name])],
+      change: x => this.setState({ team: x })
+    });
     const entry = entriesOfCup(where).find(x => x.team === team);
     if (entry) {
       const { form, name } = entry;

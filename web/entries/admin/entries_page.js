@@ -224,7 +224,10 @@ export class EntriesPage extends Component {
         !sends_email && hint(texts.noEmail),
         buttonRow(
           sends_email && this.opener('new', texts.create, '', 'main'),
-          !hasRenewal && !isForNewCup && divisionOptions(season.data).length > 0 && this.opener('renewal', texts.renewal.ask, '', '')
+          !hasRenewal &&
+            !isForNewCup &&
+            divisionOptions(season.data).length > 0 &&
+            this.opener('renewal', texts.renewal.ask, '', '')
         ),
         this.editor('new', FormEditor),
         this.editor('renewal', FormEditor, { isRenewal: true })

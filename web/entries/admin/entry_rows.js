@@ -48,10 +48,12 @@ export function entryRows({ applications, teams }, form) {
 const hasFee = ({ team }) => Boolean(team && team.payment !== 'NO_FEE');
 
 /** @param {EntryRow} row */
-export const entryBadges = row => span({ class: 'entry-badges' },
-  badge(texts.stages[row.stage], stageColours[row.stage]),
-  row.team && hasFee(row) && badge(texts.payments[row.team.payment], paymentColours[row.team.payment])
-);
+export const entryBadges = row =>
+  span(
+    { class: 'entry-badges' },
+    badge(texts.stages[row.stage], stageColours[row.stage]),
+    row.team && hasFee(row) && badge(texts.payments[row.team.payment], paymentColours[row.team.payment])
+  );
 
 /** @param {EntryRow} row */
 export const stillToPay = ({ team }) => Number(team?.unpaid?.minor_units) > 0 && texts.stillToPay(money(team?.unpaid));

@@ -120,7 +120,11 @@ function leaveAndReturn(league) {
   const { random } = league;
   const team = teamThatCanLeave(league);
   const kind = random.pick(['WITHDRAWS', 'FOLDS', 'EXPELLED']);
-  return makeAndUndo(league, { kind, team, results_stand: random.chance(0.5), from_next_season: random.chance(0.2) }, { team });
+  return makeAndUndo(
+    league,
+    { kind, team, results_stand: random.chance(0.5), from_next_season: random.chance(0.2) },
+    { team }
+  );
 }
 
 function mergeAndSeparate(league) {
