@@ -56,7 +56,7 @@ export function paymentsOf(line) {
 }
 
 /** @param {Line} line The minor units that no club gets. Negative if the shares are too large. */
-export const unassigned = line =>
+const unassigned = line =>
   paymentsOf(line).reduce((rest, x) => rest - Number(x.amount.minor_units), Number(openAmount(line).minor_units));
 
 /** @param {Line} line */
@@ -65,7 +65,7 @@ function explanation(line) {
   if (outcome === 'REVERSED') return texts.reversed(document, reversal);
   if (outcome === 'PARTLY_RECORDED') return texts.partlyRecorded(exactMoney(openAmount(line)));
   if (document) return texts.possiblyRecorded(document);
-  return line.shares ? texts.chooseShares : texts.outcomes[outcome];
+  return line.shares ? texts.chooseShares(line.isTicked) : texts.outcomes[outcome];
 }
 
 /** @typedef {{options: string[][], clubs: Api.ClubBalance[], change: (changes: Partial<Line>) => void}} Context */
@@ -79,6 +79,7 @@ function shareFields(line, shares, { options, change }) {
   const { currency } = line.amount;
   const rest = unassigned(line);
   const restText = exactMoney({ currency, minor_units: Math.abs(rest) });
+  const excess = rest < 0 ? texts.tooMuch(restText) : '';
   const edit = (share, changes) =>
     change({ shares: shares.map(x => (x === share ? { ...x, ...changes } : x)), isTicked: true });
   return [
@@ -99,12 +100,13 @@ function shareFields(line, shares, { options, change }) {
           value: x.amount,
           currency,
           required: line.isTicked && Boolean(x.team),
+          ref: field => field?.setCustomValidity(line.isTicked ? excess : ''),
           change: amount => edit(x, { amount })
         })
       )
     ),
     rest > 0 && hint(texts.unassigned(restText)),
-    rest < 0 && problem(texts.tooMuch(restText)),
+    problem(excess),
     action(texts.addClub, () => change({ shares: [...shares, { team: '', amount: '' }] }), 'small')
   ];
 }

@@ -4,7 +4,7 @@ import { Component, el, h2, input, label, p, section, span } from '../components
 import { phraseText } from '../components/phrases.js';
 import { Form } from '../signed_in/forms.js';
 import { ask, send } from '../signed_in/outbox.js';
-import { lineFields, paymentsOf, proposedLine, unassigned } from './bank_line.js';
+import { lineFields, paymentsOf, proposedLine } from './bank_line.js';
 import { currencyOf, moneyPath } from './money_data.js';
 import { texts as all } from './texts/treasury.js';
 
@@ -33,17 +33,12 @@ class Matches extends Component {
   render({ where, balances, matches, done }) {
     const { lines } = this.state;
     const known = matches.lines.length - lines.length;
-    const ticked = lines.filter(x => x.isTicked);
-    const payments = ticked.flatMap(paymentsOf);
+    const payments = lines.filter(x => x.isTicked).flatMap(paymentsOf);
     const clubs = balances.clubs.map(x => [x.team, x.name]).sort((x, y) => x[1].localeCompare(y[1]));
     const options = [['', texts.noClub], ...clubs];
     const submit = texts.record(payments.length);
-    const save = () => {
-      const excessive = ticked.find(x => unassigned(x) < 0);
-      return excessive
-        ? { ok: false, body: { detail: texts.reduceShares(excessive.text) } }
-        : send({ method: 'POST', path: `${moneyPath(where)}/payments`, body: { payments }, label: submit });
-    };
+    const save = () =>
+      send({ method: 'POST', path: `${moneyPath(where)}/payments`, body: { payments }, label: submit });
     const fieldsOf = line =>
       lineFields(line, {
         options,

@@ -120,11 +120,13 @@ test('a line is split between clubs, and a reversed or misspelt one is not ticke
   await sees('The reference or name is similar', taps.page);
   await sees('Record 1 payment', taps.page);
   await taps.tick('line-2');
+  await sees('Split between clubs', taps.page);
   await taps.tap('Split line 5 between clubs');
   await taps.choose('club-5-2', 'Cove');
   await taps.fill('share-5-2', 20);
   await taps.tap('Record 4 payments');
-  await sees('The shares of “BAY FC” are more than the payment.', taps.page);
+  await sees('The shares are £20.00 more than the payment.', taps.page);
+  assert.equal(await taps.page.locator('[name=share-5-1]:invalid').count(), 1);
   await taps.fill('share-5-1', 90);
   await sees('£10.00 has no club', taps.page);
   await checkBothSizes('bank-split', taps.page);
