@@ -69,14 +69,14 @@ std::optional<refusal> withdraw_from_division(decision_draft& draft, const leavi
   if (played > 0)
     draft.note(decision_note::COMPETITIONS,
                phrase("decision.results",
-                      "{count, plural, one {Their # result} other {Their # results}} will "
+                      "{count, plural, one {Their result} other {Their # results}} will "
                       "{stand, select, true {stand} other {no longer count in the table}}.",
                       {{"count", played}, {"stand", stands}}));
   const auto* fate = stands ? "awarded" : actors::is_unplayed_season(season) ? "removed" : "void";
   if (changes->changed() > 0)
     draft.note(decision_note::COMPETITIONS,
                phrase("decision.remaining-matches",
-                      "{count, plural, one {Their # remaining match} other {Their # remaining "
+                      "{count, plural, one {Their remaining match} other {Their # remaining "
                       "matches}} will be {fate, select, awarded {awarded to their opponents} "
                       "removed {removed from the fixture list} other {void}}.",
                       {{"count", changes->changed()}, {"fate", fate}}));

@@ -128,6 +128,7 @@ void pass_balance_on(decision_draft& draft, const leaving_team& team, Treasury& 
   for (auto& x : *records.mutable_teams())
     if (x.team() == step.team()) {
       x.set_merged_into(step.to_team());
+      x.set_absorbed(true);
       draft.note(decision_note::MONEY,
                  phrase("decision.balance-passes",
                         "The fees, fines and payments of {team} move to the account of {other}.",

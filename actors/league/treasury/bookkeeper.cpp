@@ -149,6 +149,10 @@ void bookkeeper::enrol_all(const LeagueTeamList& directory) {
       team.clear_to_league();
       team.clear_to_team();
       save(std::move(team));
+    } else if (team.absorbed()) {
+      // If it ever comes back, it has its own account again.
+      team.clear_absorbed();
+      save(std::move(team));
     }
   }
 }

@@ -159,7 +159,8 @@ club_accounts::club_accounts(const Treasury& records, const LeagueTeamList& dire
     teams_[team.team()] = &team;
   std::map<std::string, const DirectoryTeam*> merged;
   for (const auto& x : records.teams())
-    if (const auto kept = teams_.find(x.merged_into()); kept != teams_.end())
+    if (const auto own = teams_.find(x.team()), kept = teams_.find(x.merged_into());
+        own != teams_.end() && kept != teams_.end() && (x.absorbed() || own->second->left()))
       merged[x.team()] = kept->second;
 
   std::map<std::pair<bool, std::string>, size_t> owners;
@@ -177,7 +178,7 @@ club_accounts::club_accounts(const Treasury& records, const LeagueTeamList& dire
   for (const auto& team : directory.teams()) {
     const auto* owner = &team;
     // The count ends a circle of mergers from different seasons.
-    for (auto n = merged.size(); n > 0 && owner->left() && merged.contains(owner->team()); --n)
+    for (auto n = merged.size(); n > 0 && merged.contains(owner->team()); --n)
       owner = merged.at(owner->team());
     add(team, *owner);
   }

@@ -5,7 +5,7 @@ import { refOf } from './club_league.mjs';
 import { EntryLeague } from './entry_league.mjs';
 import { next } from './finished_league.mjs';
 import { pounds } from './money_league.mjs';
-import { password } from './old_leagues.mjs';
+import { addAccount, password } from './old_leagues.mjs';
 import { accountPath } from './privacy_league.mjs';
 
 const withoutRevisions = value => JSON.parse(JSON.stringify(value, (key, x) => (key === 'revision' ? undefined : x)));
@@ -46,10 +46,7 @@ export class DecidedLeague extends EntryLeague {
     return (await this.command('/money/charges', { amount: pounds(amount), title: 'Entry fee', teams })).entries;
   }
 
-  async addOfficial(account, teams) {
-    const { invitation } = await this.command('/v1/accounts', { account, name: account, role: 'TEAM_OWNER', teams });
-    await this.site.must(undefined, 'POST', accountPath(account, '/activation'), { invitation, password });
-  }
+  addOfficial = (account, teams) => addAccount(this.site, 'op', account, 'TEAM_OWNER', { teams });
 
   async canSignIn(account) {
     return (await this.site.ask(undefined, 'POST', accountPath(account, '/tokens'), { password })).status < 300;
@@ -90,7 +87,7 @@ export class DecidedLeague extends EntryLeague {
   async everything(season) {
     await this.settle();
     const read = async path => (await this.ask('GET', path)).body;
-    const { accounts } = await read(`/v1/accounts?prefix=${this.key}%2F`);
+    const { accounts } = await read(`/v1/accounts?pyramid=${this.key}`);
     const { clubs } = await read('/clubs');
     return withoutRevisions({
       divisions: await Promise.all(
