@@ -1,7 +1,6 @@
 // The teams and clubs that a decision can be about.
 import { el, label, option, select, span } from '../components/elements.js';
 import { pyramidOf } from '../shared/route.js';
-import { cupsOf, divisionsOf } from '../signed_in/league_season.js';
 import { cupTeamsOf, teamsOf } from '../signed_in/league_teams.js';
 import { texts } from './texts/decisions.js';
 
@@ -22,8 +21,8 @@ import { texts } from './texts/decisions.js';
  * @returns {Party[]}
  */
 export function partiesOf(season) {
-  const members = divisionsOf(season).length > 0 ? teamsOf(season) : [];
-  const guests = cupsOf(season).length > 0 ? cupTeamsOf(season).filter(x => !members.some(y => y.id === x.id)) : [];
+  const members = teamsOf(season);
+  const guests = cupTeamsOf(season).filter(x => !members.some(y => y.id === x.id));
   const teams = [...members, ...guests]
     .filter(x => !x.isWithdrawn)
     .map(({ team, name, division, club }) => ({

@@ -75,13 +75,13 @@ function leagueTeam(season, division, { team, name }) {
 }
 
 /**
- * The teams of a league without divisions, each under the first cup or tournament that it entered.
+ * The teams that play in no division, each under the first cup or tournament that it entered.
  * @param {Api.LeagueSeason} season
  */
 export const cupTeamsOf = season =>
   competitionsByTeam(season).flatMap(cup =>
     cup.teams
-      .filter(x => cup.entry.list.cup.format.rounds.some(round => round.entrants.includes(x.team)))
+      .filter(x => cup.isCup && cup.entry.list.cup.format.rounds.some(round => round.entrants.includes(x.team)))
       .map(x => leagueTeam(season, cup, x))
   );
 
