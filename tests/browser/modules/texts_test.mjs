@@ -11,7 +11,7 @@ Object.assign(globalThis, {
   fetch: async address => new Response(readFileSync(address.replace('/page', folder))),
   location: { search: '' },
   localStorage: { getItem: () => null },
-  document: { documentElement: {} }
+  document: { documentElement: {}, querySelector: () => null }
 });
 Object.defineProperty(globalThis, 'navigator', { value: { languages: [] } });
 
@@ -31,6 +31,8 @@ test('a score is written home first, also in a shoot-out', async () => {
   assert.equal(scoreText({ home: 12, away: 0 }), '12–0');
   assert.equal(scoreText({ home: 1, away: 1, shootout_away: 3 }), '1–1 (0–3 pens)');
   assert.equal(scoreText({ home: 2, away: 1, extra_time: true }), '2–1 (a.e.t.)');
+  assert.equal(scoreText({ home: 0, away: 0, award: 'TO_AWAY' }), 'Away walkover');
+  assert.equal(scoreText({ home: 0, away: 3, award: 'TO_AWAY' }), '0–3');
 });
 
 test('scores, pairings and weekdays follow the language', async () => {
