@@ -6,6 +6,7 @@ import { competitionEntries } from '../shared/league_data.js';
 import { exactMoney } from '../shared/money_words.js';
 import { leaguePath, pyramidOf } from '../shared/route.js';
 import { amountField } from '../signed_in/amounts.js';
+import { reveal } from '../signed_in/consequences.js';
 import { Form } from '../signed_in/forms.js';
 import { later } from '../signed_in/weeks.js';
 import { bound, currencyField, currencyOf, moneyPath, sendOrFallBack, typedAmount } from './money_data.js';
@@ -89,7 +90,7 @@ export class ChargeForm extends Component {
       event.currentTarget.form.requestSubmit();
     };
     return div(
-      { class: 'consequences', role: 'alert' },
+      { class: 'consequences money-question', role: 'alert', ref: reveal },
       strong({}, texts.repeated.title(count)),
       p({}, texts.repeated.help),
       buttonRow(

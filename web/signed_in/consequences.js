@@ -5,7 +5,7 @@ import { phraseText } from '../components/phrases.js';
 import { texts } from './texts/office.js';
 
 /** @param {Element | null} element On a phone it may have opened below the screen. */
-const reveal = element => element?.scrollIntoView({ block: 'nearest' });
+export const reveal = element => element?.scrollIntoView({ block: 'nearest' });
 
 /** @type {(joined: any) => string[]} The sentences that the server has joined into one phrase. */
 const sentencesOf = joined =>
