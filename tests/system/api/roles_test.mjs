@@ -441,7 +441,7 @@ function bodyOf(name, scope, n) {
     'charge.reduce': { team: scope.team },
     'fine.decide': {},
     'money.configure': { settings: { payment_days: n % 100 } },
-    'money.close': { date: '2001-01-01' },
+    'money.close': { date: new Date(Date.UTC(1950, 0, n)).toISOString().slice(0, 10) },
     'money.open': {},
     'money.renumber': {},
     'money.undo': { batch: 999_999 },
@@ -800,7 +800,7 @@ test('every role is refused the rest, and nothing changes', async () => {
 
 /** These need a second division or league, a subscription or a change to undo. Their own tests provide them. */
 const needsMore = operation =>
-  /\/(entries\/{application}|entry-forms|renewal$|joined-leagues|rollover|second-factor|team-moves|restorations|subscriptions|webhooks|changes\/{change})|^\/v1\/pyramids\/.*\/draft$/.test(operation.path);
+  /\/(entries\/{application}|entry-forms|renewal$|joined-leagues|money\/reversals|rollover|second-factor|team-moves|restorations|subscriptions|webhooks|changes\/{change})|^\/v1\/pyramids\/.*\/draft$/.test(operation.path);
 
 /** The routes about people read a whole league and share one check, so most are sent once. */
 const isRepeatedScan = ({ operation, caller, what }) =>

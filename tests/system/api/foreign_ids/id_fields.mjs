@@ -40,7 +40,7 @@ const otherTexts = words(`
   service topic
   cell grid own_team profile rename row status
   phone started_ms
-  bank_details bank_line date_order due payment_link
+  bank_details bank_line date_order due payment_link after_season tax_note
   group reverse sort
   from_time
   carried_from earlier_name other_name`);
