@@ -53,7 +53,7 @@ test('a failure shrinks to its cause, on a single server', simulated, async t =>
   );
 });
 
-test('next season's entrants and linked entries meet no known fault', simulated, async () => {
+test("next season's entrants and linked entries meet no known fault", simulated, async () => {
   const names = ['apply to enter the league', 'approve an application', 'charge all teams'];
   names.push('play all remaining matches', 'start the next season', "change last season's red cards");
   const wanted = caseOf([...names, ...Object.keys(linkedEntries)]);
