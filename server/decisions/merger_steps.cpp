@@ -119,6 +119,13 @@ bool joins_merged_club(decision_draft& draft, const std::string& key) {
          || !draft.league.season(at->league, at->season).completed();
 }
 
+void note_joining_teams(decision_draft& draft, const std::vector<std::string>& names,
+                        const std::string& club) {
+  draft.note(decision_note::CLUBS,
+             phrase("decision.teams-join", "{teams, list} continue as part of {club}.",
+                    {{"teams", names}, {"club", club}}));
+}
+
 std::optional<refusal> merge_clubs(decision_draft& draft, const Club& absorbed,
                                    const Club& continuing) {
   DecisionStep::ClubMove move;
@@ -147,9 +154,7 @@ std::optional<refusal> merge_clubs(decision_draft& draft, const Club& absorbed,
            "The clubs {absorbed} and {continuing} become one club, {name}, from today.",
            {{"absorbed", absorbed.name()}, {"continuing", continuing.name()}, {"name", name}}));
   if (!names.empty())
-    draft.note(decision_note::CLUBS,
-               phrase("decision.teams-join", "{teams, list} continue as part of {club}.",
-                      {{"teams", names}, {"club", name}}));
+    note_joining_teams(draft, names, name);
   if (name == continuing.name())
     return std::nullopt;
   auto& step = *draft.add_step().mutable_renaming();
@@ -236,9 +241,7 @@ std::optional<refusal> plan_merger(decision_draft& draft) {
   DecisionStep::ClubMove move;
   move.set_club(absorbed->club());
   move.add_teams(team.team());
-  draft.note(decision_note::CLUBS,
-             phrase("decision.teams-join", "{teams, list} continue as part of {club}.",
-                    {{"teams", std::vector{team.name()}}, {"club", absorbed->name()}}));
+  note_joining_teams(draft, {team.name()}, absorbed->name());
   return move_to_club(draft, move);
 }
 

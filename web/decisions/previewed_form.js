@@ -33,8 +33,14 @@ function reductionsOf({ amount, unpaid }) {
   const whole = Number(amount.minor_units);
   /** @type {Map<number, string>} */
   const options = new Map();
-  for (const [name, units] of Object.entries({ keep: 0, all: whole, unpaid: Number(unpaid), half: Math.floor(whole / 2) }))
-    if (!options.has(units)) options.set(units, texts.fee[name](exactMoney({ ...amount, minor_units: units || whole })));
+  for (const [name, units] of Object.entries({
+    keep: 0,
+    all: whole,
+    unpaid: Number(unpaid),
+    half: Math.floor(whole / 2)
+  }))
+    if (!options.has(units))
+      options.set(units, texts.fee[name](exactMoney({ ...amount, minor_units: units || whole })));
   return [...options].map(([units, words]) => [String(units), words]);
 }
 

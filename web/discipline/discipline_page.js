@@ -210,11 +210,7 @@ export class DisciplinePage extends Component {
           )
         )
       ),
-      listed(
-        texts.fine.list,
-        historyRows(pages),
-        a({ href: toLeague(where, 'money') }, texts.fine.totals)
-      ),
+      listed(texts.fine.list, historyRows(pages), a({ href: toLeague(where, 'money') }, texts.fine.totals)),
       pages.at(-1)?.data?.next && action(texts.fine.older, () => this.setState({ finePages: finePages + 1 }))
     ];
     if (!lists.some(Boolean)) return empty(texts.nothing, texts.nothingYet);

@@ -271,7 +271,8 @@ decided<TreasuryEvent> treasury::decide(const state& present, const MoneyMerge& 
       && !std::ranges::contains(duplicate.former_mergers(), earlier))
     duplicate.add_former_mergers(earlier);
   duplicate.set_merged_into(message.team());
-  // A duplicate leaves the league at once, but a team decision's absorbed team only with the season.
+  // A duplicate leaves the league at once, but a team decision's absorbed team only with the
+  // season.
   duplicate.set_absorbed(!message.team().empty() && head.from.starts_with("decision/"));
   books.save(std::move(duplicate));
   return books.finish();

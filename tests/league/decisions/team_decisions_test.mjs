@@ -186,5 +186,7 @@ test('a step that is rejected takes the earlier ones back, and no step reaches a
     { undoes: true, registration: { league: 'vale.1', team: 'bay' } }
   ];
   for (const step of foreign)
-    assert.ok([403, 422].includes((await x.ask('POST', '/team-decisions', { plan: { ...plan, steps: [step] } })).status));
+    assert.ok(
+      [403, 422].includes((await x.ask('POST', '/team-decisions', { plan: { ...plan, steps: [step] } })).status)
+    );
 });

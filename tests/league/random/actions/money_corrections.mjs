@@ -13,7 +13,8 @@ const keepsAccounts = invariant('closing a year changes no balance and no entry'
 const numbersRise = invariant('no document number is used twice');
 const documentsStay = invariant('an issued document never changes');
 
-const isOpenInvoice = ({ entry, amount }) => Boolean(entry.due) && entry.kind !== 'CARRIED' && amount > 0 && isStanding(entry);
+const isOpenInvoice = ({ entry, amount }) =>
+  Boolean(entry.due) && entry.kind !== 'CARRIED' && amount > 0 && isStanding(entry);
 const isOpenFee = line => line.entry.kind === 'FEE' && isOpenInvoice(line);
 
 const freshStatements = async (league, pyramid) =>
@@ -34,7 +35,10 @@ async function reduceCharge(league) {
   const { ok, json } = await sendAsTreasurer(league, statement.pyramid, rest, body);
   if (!ok) return false;
   league.booked.push({ team, amount: -amount });
-  league.expect(reducesShare, differences([entry, -amount], [json.entries[0].applies_to, sumOf(json.entries[0].parts)]));
+  league.expect(
+    reducesShare,
+    differences([entry, -amount], [json.entries[0].applies_to, sumOf(json.entries[0].parts)])
+  );
   return true;
 }
 
@@ -53,12 +57,17 @@ async function payInvoice(league) {
 
 async function chargeTwiceAndUndo(league) {
   const { random } = league;
-  const teams = random.sample(Object.keys(league.now.teams).filter(x => league.now.teams[x].league.startsWith('vale')), 4);
+  const teams = random.sample(
+    Object.keys(league.now.teams).filter(x => league.now.teams[x].league.startsWith('vale')),
+    4
+  );
   if (teams.length < 2) throw new NothingToChoose();
   const terms = { amount: pounds(1 + random.below(9000)), title: league.newName('Levy') };
-  const book = (keys, sign) => league.booked.push(...keys.map(team => ({ team, amount: sign * terms.amount.minor_units })));
+  const book = (keys, sign) =>
+    league.booked.push(...keys.map(team => ({ team, amount: sign * terms.amount.minor_units })));
   const [first, ...others] = teams;
-  if (!(await sendAsTreasurer(league, 'vale', '/charges', { ...terms, teams: [first], on_repeat: 'ASK' })).ok) return false;
+  if (!(await sendAsTreasurer(league, 'vale', '/charges', { ...terms, teams: [first], on_repeat: 'ASK' })).ok)
+    return false;
   book([first], 1);
   await league.sendInvalid('POST', moneyPath('vale', '/charges'), { ...terms, teams, on_repeat: 'ASK' });
   const { ok, json } = await sendAsTreasurer(league, 'vale', '/charges', { ...terms, teams, on_repeat: 'SKIP' });

@@ -18,7 +18,8 @@ export const isStanding = entry => !entry.reverses && !entry.reversed_by;
  * notes that go and come back with their charge. writeOffFaults and movedCreditFaults check them.
  */
 export const isDerived = x =>
-  ['WRITE_OFF', 'CREDIT_MOVED'].includes(x.kind) || (Boolean(x.follows || x.reinstates) && x.parts[0].charges.length > 0);
+  ['WRITE_OFF', 'CREDIT_MOVED'].includes(x.kind) ||
+  (Boolean(x.follows || x.reinstates) && x.parts[0].charges.length > 0);
 
 /** Sums by team, without those that are 0. */
 export function byTeam(parts) {
@@ -143,7 +144,8 @@ function overdueOf({ openLines: lines, club, closed_until: closed }, today) {
     .map(({ entry, amount }) => ({ entry, amount: Math.max(0, amount - writtenOff(entries, entry)) }));
   let rest = Math.max(0, Number(club.balance));
   const unpaid = (isRefund, isOverdue) => {
-    const fits = ({ kind, due, date }) => ['REFUND', 'CREDIT_MOVED'].includes(kind) === isRefund && (due || date) < today === isOverdue;
+    const fits = ({ kind, due, date }) =>
+      ['REFUND', 'CREDIT_MOVED'].includes(kind) === isRefund && (due || date) < today === isOverdue;
     const part = Math.min(rest, sumOf(charges.filter(x => fits(x.entry))));
     rest -= part;
     return isOverdue ? part : 0;
@@ -154,7 +156,9 @@ function overdueOf({ openLines: lines, club, closed_until: closed }, today) {
 }
 
 export function overdueFaults(statements, today) {
-  const invoices = entriesOf(statements).filter(x => ['FEE', 'FINE'].includes(x.kind) && !x.reverses && sumOf(x.parts) > 0);
+  const invoices = entriesOf(statements).filter(
+    x => ['FEE', 'FINE'].includes(x.kind) && !x.reverses && sumOf(x.parts) > 0
+  );
   return [
     ...invoices.flatMap(x => differences(addDays(x.date, paymentDays), x.due, [], `${x.document} is due`)),
     ...statements.flatMap(x => differences(overdueOf(x, today), Number(x.listed.overdue), [], x.club.name))
