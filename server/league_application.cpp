@@ -83,7 +83,7 @@ application league_application() {
   app.entity<actors::entry_register>();
   app.workflow<actors::run_entry>("entry", {.expire_after = std::chrono::seconds{0}});
   app.entity<actors::decision_register>();
-  app.workflow<actors::run_team_decision>({.expire_after = actors::finished_decision_lifetime});
+  app.workflow<actors::run_team_decision>();
   app.entity<actors::sign_up_register>();
   app.workflow<actors::run_sign_up>("sign-up", {.expire_after = actors::finished_sign_up_lifetime});
 

@@ -279,7 +279,9 @@ std::optional<refusal> undo_rollover_first(decision_draft& draft, const std::str
                     {{"next", undone->next_season()}}),
              true);
   for (const auto& x : undone->discarded())
-    draft.note(decision_note::COMPETITIONS, phrase::restored(x.text(), x.phrase()), true);
+    draft.note(decision_note::COMPETITIONS,
+               phrase("decision.discarded", "Discarded: {what}.",
+                      {{"what", phrase::restored(x.text(), x.phrase())}}));
   return std::nullopt;
 }
 
