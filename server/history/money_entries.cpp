@@ -153,10 +153,10 @@ phrase reversal_sentence(const history_fact& fact) {
   if (all.size() > 1)
     return phrase("history.entries-reversed",
                   "{count} entries in the clubs' accounts were reversed", {{"count", all.size()}});
+  const auto amount = amount_parameter(actors::entry_amount(all[0]), all[0]);
+  const auto club = club_parameter(all[0], fact);
   return phrase("history.entry-reversed", "{document} of {amount} was reversed for {club}",
-                {{"document", all[0].document()},
-                 amount_parameter(actors::entry_amount(all[0]), all[0]),
-                 club_parameter(all[0], fact)});
+                {{"document", all[0].document()}, amount, club});
 }
 
 phrase fee_sentence(const history_fact& fact) {
@@ -210,10 +210,9 @@ phrase money_sentence(const history_fact& fact) {
   if (fact.kind == HistoryEntry::PAYMENT)
     return payment_sentence(fact);
   const auto& note = history_as<MoneyEntries>(fact.after).entries(0);
+  const auto amount = amount_parameter(actors::entry_amount(note), note);
   return phrase("history.charge-reduced", "{document} was reduced by {amount} for {team}",
-                {{"document", fact.key},
-                 amount_parameter(actors::entry_amount(note), note),
-                 {"team", fact.name_of(fact.team)}});
+                {{"document", fact.key}, amount, {"team", fact.name_of(fact.team)}});
 }
 
 } // namespace touchline::server

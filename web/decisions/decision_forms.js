@@ -8,9 +8,14 @@ import { partiesOf, partyField } from './team_choices.js';
 import { texts } from './texts/decisions.js';
 
 /**
- * `preset.team` is a division's key, a slash and a team's key.
- * @extends {Component<{season: Api.LeagueSeason, preset?: {team?: string}, done: (sentence: string) => void, cancel: () => void}>}
+ * @typedef {object} WithdrawalFormProperties
+ * @property {Api.LeagueSeason} season
+ * @property {{team?: string}} [preset] `team` is a division's key, a slash and a team's key.
+ * @property {(sentence: string) => void} done
+ * @property {() => void} cancel
  */
+
+/** @extends {Component<WithdrawalFormProperties>} */
 export class WithdrawalForm extends Component {
   state = { id: this.props.preset?.team ?? '', kind: 'WITHDRAWS' };
 

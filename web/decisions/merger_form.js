@@ -14,11 +14,15 @@ const words = texts.merger;
 const undecided = { name: /** @type {string | null} */ (null), teamNames: {}, partners: {} };
 
 /**
- * `preset.leaving` is the ID of a party.
- * @extends {Component<{season: Api.LeagueSeason, preset?: {leaving?: string}, done: (sentence: string) => void, cancel: () => void}>}
+ * @typedef {object} MergerFormProperties
+ * @property {Api.LeagueSeason} season
+ * @property {(sentence: string) => void} done
+ * @property {() => void} cancel
  */
+
+/** @extends {Component<MergerFormProperties>} */
 export class MergerForm extends Component {
-  state = { leaving: this.props.preset?.leaving ?? '', staying: '', ...undecided };
+  state = { leaving: '', staying: '', ...undecided };
 
   /**
    * What becomes of each team of an absorbed club. If both clubs have only one team, those merge too.
@@ -42,9 +46,9 @@ export class MergerForm extends Component {
   request(leaving, staying) {
     const name = (this.state.name ?? staying.name).trim();
     if (leaving.team) return { kind: 'MERGES', merged_teams: [{ team: leaving.team, to_team: staying.team, name }] };
-    const merged_teams = this.pairsOf(leaving, staying)
-      .filter(x => x.partner)
-      .map(x => ({ team: x.team.team, to_team: x.partner.team, name: x.name.trim() }));
+    const merged_teams = this.pairsOf(leaving, staying).flatMap(x =>
+      x.partner ? [{ team: x.team.team, to_team: x.partner.team, name: x.name.trim() }] : []
+    );
     return { kind: 'MERGES', club: leaving.club, to_club: staying.club, club_name: name, merged_teams };
   }
 

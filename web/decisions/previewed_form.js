@@ -90,7 +90,7 @@ export class PreviewedForm extends Component {
   /** The latest request, as JSON. */
   asked = '';
 
-  /** @type {Promise<Outcome> | undefined} Its answer. */
+  /** @type {Promise<Outcome | undefined> | undefined} Its answer. */
   answer;
 
   /**
@@ -130,7 +130,7 @@ export class PreviewedForm extends Component {
    * @param {string} pyramid
    * @param {any} body
    * @param {string} asked
-   * @returns {Promise<Outcome>}
+   * @returns {Promise<Outcome | undefined>}
    */
   async load(pyramid, body, asked) {
     if (document.activeElement?.matches('[type=text]'))

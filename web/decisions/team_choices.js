@@ -12,7 +12,7 @@ import { texts } from './texts/decisions.js';
  * @property {string} pyramid The league that it is registered in.
  * @property {string} [team] A team's key.
  * @property {string} [club] A club's key.
- * @property {Party[]} [teams] A club's teams.
+ * @property {Party[]} teams A club's teams.
  */
 
 /**
@@ -31,6 +31,7 @@ export function partiesOf(season) {
       group: division.name,
       pyramid: pyramidOf(division.where.league),
       team,
+      teams: [],
       of: club?.club
     }));
   const clubs = season.clubs.map(({ club, name }) => ({

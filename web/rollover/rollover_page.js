@@ -4,6 +4,7 @@ import { a, Component, el } from '../components/elements.js';
 import { instead, notice } from '../components/pieces.js';
 import { toLeague } from '../shared/route.js';
 import { PartNotice } from '../signed_in/large_league.js';
+import { LastChange } from '../signed_in/last_change.js';
 import { cupsOf, readLeagueSeason } from '../signed_in/league_season.js';
 import { laterSeason } from '../signed_in/league_teams.js';
 import { SeasonEnding, unfinishedDivisions } from './season_ending.js';
@@ -47,6 +48,6 @@ export class RolloverPage extends Component {
 
   render({ where }) {
     if (where.rest[0] === 'undo') return el(UndoPage, { where });
-    return page(texts.title, this.content());
+    return page(texts.title, this.content(), el(LastChange, {}));
   }
 }

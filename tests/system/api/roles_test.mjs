@@ -597,6 +597,7 @@ async function send(operation, scope, token) {
     club: 'oak',
     ground_id: 'park',
     change: 999999,
+    decision: 999999,
     joined: 'nowhere',
     name: 'nothing'
   };
@@ -800,7 +801,7 @@ test('every role is refused the rest, and nothing changes', async () => {
 
 /** These need a second division or league, a subscription or a change to undo. Their own tests provide them. */
 const needsMore = operation =>
-  /\/(entries\/{application}|entry-forms|renewal$|joined-leagues|money\/reversals|rollover|second-factor|team-moves|restorations|subscriptions|webhooks|changes\/{change})|^\/v1\/pyramids\/.*\/draft$/.test(operation.path);
+  /\/(entries\/{application}|entry-forms|renewal$|joined-leagues|money\/reversals|rollover|second-factor|team-decisions|team-moves|restorations|subscriptions|webhooks|changes\/{change})|^\/v1\/pyramids\/.*\/draft$/.test(operation.path);
 
 /** The routes about people read a whole league and share one check, so most are sent once. */
 const isRepeatedScan = ({ operation, caller, what }) =>
