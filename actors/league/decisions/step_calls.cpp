@@ -80,11 +80,22 @@ task<inverse_step> run_cup_place(decision_run& w, DecisionStep step, bool is_pre
     co_return DecisionStep{};
   update->set_preview(is_preview);
   auto inverse = opposite_step(step);
-  if (!step.undoes())
-    *inverse.mutable_cup_place()->mutable_listed()
-      = *std::ranges::find(cup->teams(), step.cup_place().team(), &TeamRef::team);
-  auto result = co_await call_for_step(w, *update, inverse);
-  co_return result;
+  if (auto& place = *inverse.mutable_cup_place(); !step.undoes()) {
+    *place.mutable_listed() = *std::ranges::find(cup->teams(), place.team(), &TeamRef::team);
+    place.set_without_places(cup->format().places() == 0);
+  }
+  const auto changed = co_await w.call(*update, no_timeout);
+  if (!changed)
+    co_return tl::unexpected{changed.error()};
+  if (step.undoes() && !is_preview && step.cup_place().without_places()
+      && std::cmp_equal(changed->format().places(), changed->teams_size())) {
+    auto full = about_step_season<CupUpdate>(step.cup_place());
+    full.set_revision(changed->revision());
+    *full.mutable_format() = changed->format();
+    full.mutable_format()->clear_places();
+    co_await w.call(full, no_timeout);
+  }
+  co_return inverse;
 }
 
 task<inverse_step> run_agreement(decision_run& w, DecisionStep step) {

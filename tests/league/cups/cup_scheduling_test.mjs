@@ -119,6 +119,20 @@ test('two legs that both need a date are played in their order', async () => {
   ]);
 });
 
+test('a second leg moves with a first leg that has no earlier date', async () => {
+  const town = await new TownLeague(server, 'overtaken').create();
+  const rounds = [{ rules: { format: 'TWO_LEGS' }, dates: [sunday(8), sunday(9)], time: '14:00' }];
+  await town.createCup('ash visitors', [], { format: { rounds } });
+  await town.draw('ash:visitors');
+  const ground = { name: 'Ash Lane', teams: ['ash'], closed: [{ start: sunday(0), end: sunday(11) }] };
+  await town.send('POST', '/v1/pyramids/overtaken/grounds', ground);
+  await town.send('PATCH', `${town.cup}/fixtures/1`, { postponed: true });
+  const matches = [{ league: 'overtaken.101', number: 1 }];
+  const found = await rearrange(town, { matches });
+  assert.deepEqual(movesOf(found), [`ash:visitors ${sunday(12)}`, `visitors:ash ${sunday(13)}`]);
+  await town.send('POST', `${town.season}/changes`, { ...found.change, preview: true });
+});
+
 test('cup dates are used for a league match once both teams are out', async () => {
   const town = await new TownLeague(server, 'out').create();
   await town.send('PUT', `${town.season}/calendar`, {
