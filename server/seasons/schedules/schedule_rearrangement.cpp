@@ -130,46 +130,24 @@ tl::expected<scheduling::open_matches, refusal> open_matches_of(
   return out;
 }
 
-/// The later leg of a tie that a moved match would no longer precede, if any.
-std::optional<scheduling::index> overtaken_leg(const planned_league& planned,
-                                               const scheduling::rearrangement& found,
-                                               scheduling::index number, scheduling::date day) {
+/// Whether a tie's match would no longer precede its next one, which the cup would refuse.
+bool overtakes_next_leg(const planned_league& planned, const scheduling::rearrangement& found,
+                        scheduling::index number, scheduling::date day) {
   const auto& match = planned.fixture_of(number);
   if (!planned.division_of(number).division().cup() || !is_knockout(match))
-    return std::nullopt;
+    return false;
   for (scheduling::index other = 0; other < planned.plan().matches.size(); ++other) {
     const auto& x = planned.fixture_of(other);
     if (&planned.division_of(other) != &planned.division_of(number) || x.stage() != match.stage()
-        || !comes_before(match, x))
+        || !comes_before(match, x) || x.score().award() != BY_GOALS)
       continue;
-    const auto moved = std::ranges::find_if(found.moved, [other](const auto& y) {
-      const auto& [index, place] = y;
-      return index == other;
-    });
+    const auto moved
+      = std::ranges::find_if(found.moved, [other](const auto& y) { return y.first == other; });
     const auto date = moved == found.moved.end() ? plan_date(x.date()) : moved->second.day;
     if (date && *date <= day)
-      return other;
+      return true;
   }
-  return std::nullopt;
-}
-
-/// Makes second legs move with first legs that have no earlier date. False if there are none.
-bool add_overtaken_legs(const planned_league& planned, const scheduling::rearrangement& found,
-                        scheduling::open_matches& open) {
-  auto is_added = false;
-  for (const auto& [number, moved] : found.moved) {
-    const auto leg = overtaken_leg(planned, found, number, *moved.day);
-    if (!leg || std::ranges::contains(open.placed, *leg)
-        || !can_be_rearranged(planned.division_of(*leg).list(), planned.fixture_of(*leg)))
-      continue;
-    std::erase_if(open.cup, [&leg](const auto& x) { return x.number == *leg; });
-    open.cup.push_back(open_match_of(planned, *leg, true));
-    is_added = true;
-  }
-  for (auto& x : open.cup)
-    x.cup->earlier = x.cup->later = {};
-  link_in_order(planned, open.cup);
-  return is_added;
+  return false;
 }
 
 /// Makes the intended changes in `season`, and returns the matches that they are about.
@@ -311,15 +289,11 @@ tl::expected<Rearrangement, refusal> rearrange_schedule(LeagueSeason season,
   }
   const auto changed = put_intended(asked, intended, season);
   const planned_league planned{season};
-  auto open = open_matches_of(planned, asked, changed, today, fixed);
+  const auto open = open_matches_of(planned, asked, changed, today, fixed);
   if (!open)
     return tl::unexpected{open.error()};
-  const auto search = [&] {
-    return scheduling::rearrange_around_cups(planned.plan(), *open, today, std::max(*start, today));
-  };
-  auto found = search();
-  if (found && add_overtaken_legs(planned, *found, *open))
-    found = search();
+  const auto found
+    = scheduling::rearrange_around_cups(planned.plan(), *open, today, std::max(*start, today));
   if (!found)
     return tl::unexpected{refusal{
       INVALID_ARGUMENT,
@@ -328,12 +302,13 @@ tl::expected<Rearrangement, refusal> rearrange_schedule(LeagueSeason season,
         "More than {most} matches need a new date. Check the calendar, or select some of them.",
         {{"most", scheduling::max_rearranged_matches}})}};
   for (const auto& [number, moved] : found->moved)
-    if (overtaken_leg(planned, *found, number, *moved.day))
-      set_sentence(*out.add_problems(),
-                   phrase("schedule.no-date-before-second-leg",
-                          "No date was found for {match} before its second leg, which cannot be "
-                          "moved. Enter its result, or award the match.",
-                          {{"match", planned.title_of(planned.plan().matches[number])}}));
+    if (overtakes_next_leg(planned, *found, number, *moved.day))
+      set_sentence(
+        *out.add_problems(),
+        phrase("schedule.no-date-before-second-leg",
+               "No date was found for {match} before its second leg. Postpone that match "
+               "too, and look for new dates again.",
+               {{"match", planned.title_of(planned.plan().matches[number])}}));
     else
       add_rearranged_match(planned, number, moved, out);
   add_rearrangement_problems(planned, *found, out);

@@ -119,7 +119,7 @@ test('two legs that both need a date are played in their order', async () => {
   ]);
 });
 
-test('a second leg moves with a first leg that has no earlier date', async () => {
+test('a first leg is not placed after its second leg', async () => {
   const town = await new TownLeague(server, 'overtaken').create();
   const rounds = [{ rules: { format: 'TWO_LEGS' }, dates: [sunday(8), sunday(9)], time: '14:00' }];
   await town.createCup('ash visitors', [], { format: { rounds } });
@@ -129,8 +129,8 @@ test('a second leg moves with a first leg that has no earlier date', async () =>
   await town.send('PATCH', `${town.cup}/fixtures/1`, { postponed: true });
   const matches = [{ league: 'overtaken.101', number: 1 }];
   const found = await rearrange(town, { matches });
-  assert.deepEqual(movesOf(found), [`ash:visitors ${sunday(12)}`, `visitors:ash ${sunday(13)}`]);
-  await town.send('POST', `${town.season}/changes`, { ...found.change, preview: true });
+  assert.deepEqual(movesOf(found), []);
+  assert.match(found.problems[0].text, /before its second leg/u);
 });
 
 test('cup dates are used for a league match once both teams are out', async () => {
