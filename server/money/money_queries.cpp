@@ -19,9 +19,13 @@
 #include "server/money/bank_preview.hpp"
 #include "server/money/closed_entries.hpp"
 #include "server/money/money_workbook.hpp"
+#include "server/money/recorded_lines.hpp"
 #include "server/shared/formats/email_language.hpp"
 #include "server/shared/gateway/league_query.hpp"
 #include "touchline/route.hpp"
+
+#include <algorithm>
+#include <chrono>
 
 namespace touchline::server {
 
@@ -114,6 +118,22 @@ query_result<MoneySummaryGet> get_summary(const MoneySummaryGet& asked, query_co
     .map([&period](const auto& money) { return summarise_money(money, period); });
 }
 
+query_result<BankPreview> match_with_accounts(const BankPreview& asked, const league_money& money) {
+  return preview_bank_statement(asked, money).map_error([](const phrase& why) {
+    return refusal{INVALID_ARGUMENT, why};
+  });
+}
+
+/// Whether a line may have been recorded in a closed year.
+bool reaches_closed_year(const BankMatches& matches, const Treasury& records) {
+  const auto closed = actors::parse_date(actors::closed_until(records));
+  if (!closed)
+    return false;
+  const auto last = actors::to_text(std::chrono::year_month_day{
+    std::chrono::sys_days{*closed} + std::chrono::days{similar_payment_days}});
+  return std::ranges::any_of(matches.lines(), [&last](const auto& x) { return x.date() <= last; });
+}
+
 query_result<BankPreview> match_statement(const BankPreview& asked, query_context& query) {
   const auto money = read_money(query, asked.pyramid(), asked.currency());
   if (!money)
@@ -121,9 +141,11 @@ query_result<BankPreview> match_statement(const BankPreview& asked, query_contex
   if (money->currency.empty())
     return refuse(CONFLICT, phrase("money.currency-missing",
                                    "Choose the league's currency before you import a statement."));
-  return preview_bank_statement(asked, *money).map_error([](const phrase& why) {
-    return refusal{INVALID_ARGUMENT, why};
-  });
+  auto matches = match_with_accounts(asked, *money);
+  if (!matches || !reaches_closed_year(*matches, money->records))
+    return matches;
+  return read_money(query, asked.pyramid(), money->currency, {.from = std::string{}})
+    .and_then([&asked](const auto& all_years) { return match_with_accounts(asked, all_years); });
 }
 
 query_result<TariffGet> get_tariff(const TariffGet& asked, query_context& query) {

@@ -171,14 +171,11 @@ public:
       const auto* payment = entry.reverses() == 0 ? &entry : find_entry(records, entry.reverses());
       if (!payment || payment->bank_line().empty() || payment->parts().empty())
         continue;
-      auto& line = lines_[payment->bank_line()];
-      const auto amount = std::abs(entry_amount(entry));
-      if (entry.reverses() != 0)
-        line.reversed += amount;
-      else
-        line.reversed -= std::min(line.reversed, amount);
-      if (is_in_force(entry))
-        line.payers.insert(accounts.find(entry.parts(0).team()));
+      const auto& value = payment->bank_line();
+      add_to_line(entry, accounts, lines_[value]);
+      // The rest of a line is "IDENTITY.LAYOUT.NUMBER", and also counts for the line (ADR 147).
+      if (std::ranges::count(value, '.') == 2)
+        add_to_line(entry, accounts, lines_[value.substr(0, value.rfind('.'))]);
     }
   }
 
@@ -205,6 +202,17 @@ private:
     /// The amount that was reversed, and has not been recorded again.
     int64_t reversed = 0;
   };
+
+  static void add_to_line(const MoneyEntry& entry, const club_accounts& accounts,
+                          line_payments& line) {
+    const auto amount = std::abs(entry_amount(entry));
+    if (entry.reverses() != 0)
+      line.reversed += amount;
+    else
+      line.reversed -= std::min(line.reversed, amount);
+    if (is_in_force(entry))
+      line.payers.insert(accounts.find(entry.parts(0).team()));
+  }
 
   /// Recorded in a closed year, or in a league that a team came from.
   std::set<std::string> elsewhere_;

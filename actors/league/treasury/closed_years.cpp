@@ -78,10 +78,11 @@ private:
 
 struct entry_family {
   std::vector<const MoneyEntry*> entries;
-  /// It has an unpaid charge, or an entry after the closing date.
+  /// It has an unpaid charge, an entry after the closing date, or a document without a heading.
   bool is_open = false;
-  /// It has a recent fee, or a fine whose undo must not be refunded in full.
-  bool is_remembered = false;
+  /// It has a fine whose undo must not be refunded in full.
+  bool has_changed_fine = false;
+  bool has_recent_fee = false;
 };
 
 /// Unpaid now or at the year's end, by the club or by the team alone. A later payment can bounce,
@@ -134,18 +135,25 @@ std::vector<uint32_t> entries_to_keep(const Treasury& records, const LeagueTeamL
   for (const auto& x : records.entries()) {
     auto& family = families[related.first_of(x.entry())];
     family.entries.push_back(&x);
-    family.is_open |= x.date() > closing.date() || unpaid.contains(x.entry());
-    family.is_remembered
-      |= (x.kind() == MoneyEntry::FEE && is_invoice(x) && is_in_force(x) && x.date() > year_before)
-         || (x.date() > closing.forgets_until() && changes_a_fine(x, written_off));
+    family.is_open |= x.date() > closing.date() || unpaid.contains(x.entry())
+                      || (!x.has_heading() && !x.document().empty());
+    family.has_changed_fine |= x.date() > closing.forgets_until() && changes_a_fine(x, written_off);
+    family.has_recent_fee
+      |= x.kind() == MoneyEntry::FEE && is_invoice(x) && is_in_force(x) && x.date() > year_before;
   }
+  // Newest first, but fines before fees, because forgetting a changed fine can cost money.
+  std::vector<const entry_family*> by_priority;
+  for (const auto& family : families | std::views::values | std::views::reverse)
+    if (family.is_open || family.has_changed_fine || family.has_recent_fee)
+      by_priority.push_back(&family);
+  std::ranges::stable_partition(by_priority, &entry_family::has_changed_fine);
   std::vector<uint32_t> kept;
   size_t remembered_bytes = 0;
-  for (const auto& family : families | std::views::values | std::views::reverse) {
-    if (!family.is_open && (!family.is_remembered || remembered_bytes > max_remembered_bytes))
+  for (const auto* family : by_priority) {
+    if (!family->is_open && remembered_bytes > max_remembered_bytes)
       continue;
-    for (const auto* x : family.entries) {
-      remembered_bytes += family.is_open ? 0 : x->ByteSizeLong();
+    for (const auto* x : family->entries) {
+      remembered_bytes += family->is_open ? 0 : x->ByteSizeLong();
       if (x->date() <= closing.date())
         kept.push_back(x->entry());
     }

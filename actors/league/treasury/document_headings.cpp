@@ -58,7 +58,10 @@ void add_heading(const MoneyEntry& entry, uint32_t letterhead, const club_accoun
   heading.set_letterhead(letterhead);
   if (const auto* account
       = entry.parts().empty() ? nullptr : accounts.find(entry.parts(0).team())) {
-    heading.set_club(club_key_of(*account));
+    // The club may read the whole document, so it is not named if a part is another club's.
+    const auto is_own = [&](const auto& part) { return accounts.find(part.team()) == account; };
+    if (std::ranges::all_of(entry.parts(), is_own))
+      heading.set_club(club_key_of(*account));
     heading.set_club_name(account->name());
   }
   if (entry.has_cause())

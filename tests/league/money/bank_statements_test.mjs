@@ -94,6 +94,30 @@ test('one line pays for several clubs, and a part that is missing or reversed is
   await x.audit(front);
 });
 
+test('a part that was recorded again is skipped when the whole line is sent again', async () => {
+  const x = await openLeague();
+  const file = sample('05-one-line-two-clubs.csv');
+  const [line] = await x.linesOf(file);
+  const shares = { bay: 120, cove: 120 };
+  await x.reverse((await x.record(line, shares)).entries[1].entry);
+  const [rest] = await x.linesOf(file);
+  assert.equal((await x.record(rest, { cove: 120 })).skipped, 0);
+  assert.equal((await x.record(line, shares)).skipped, 2);
+  assert.deepEqual(await x.owed(), { 'Red Lion': 120 });
+});
+
+test('payments of a closed year are recognised, even if partial or entered by hand', async () => {
+  const x = await openLeague();
+  const part = csv('2025-06-10,ASH ROVERS,120');
+  await x.record((await x.linesOf(part))[0], { bay: 50 });
+  await x.pay('cove', 120, { date: '2025-06-28' });
+  assert.equal((await x.close('2025-06-30')).archived, 2);
+  const [rest] = await x.linesOf(part);
+  assert.deepEqual([rest.outcome, rest.unrecorded.minor_units], ['PARTLY_RECORDED', '7000']);
+  assert.equal((await x.record(rest, { bay: 70 })).skipped, 0);
+  assert.deepEqual(await x.outcomes(csv('2025-07-02,COLE TOWN,120')), ['POSSIBLY_RECORDED cove']);
+});
+
 test('totals are not payments, in any language', async () => {
   const x = await openLeague();
   const file = sample('06-turnover-rows.csv');
