@@ -28,7 +28,13 @@ bool gives_up_entry(const decision_draft& draft, const leaving_team& team, const
       };
       return is_of_cup(x.withdrawal()) || is_of_cup(x.cup_place());
     });
-  return !draft.is_next_season();
+  if (team.season.empty() || draft.is_next_season())
+    return team.season.empty();
+  const auto earlier = draft.teams.earlier_seasons().find(team.league);
+  const auto is_for_this_season = terms.kind() == EntryTerms::NEXT_SEASON
+                                  && earlier != draft.teams.earlier_seasons().end()
+                                  && terms.season() == earlier->second;
+  return terms.season() >= team.season || is_for_this_season;
 }
 
 /// The team name in an application. Empty if it has been erased.

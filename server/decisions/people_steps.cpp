@@ -85,6 +85,9 @@ void plan_merged_officials(decision_draft& draft, const std::vector<AccountDetai
     if (follows)
       names.push_back(official.name());
   }
+  // A team's own account is locked when the team leaves the league, unless it has another by then.
+  std::ranges::stable_partition(*draft.reply.mutable_plan()->mutable_steps(),
+                                &DecisionStep::has_official);
   if (!names.empty())
     draft.note(
       decision_note::PEOPLE,

@@ -101,12 +101,24 @@ void note_leader(decision_draft& draft, const actors::FixtureManagerState& befor
                true);
 }
 
+/// One of the teams concerned, for its season. A team that only changes club can bar a promotion.
+std::optional<leaving_team> first_playing_team(decision_draft& draft) {
+  for (const auto& x : draft.leaving)
+    if (!x.season.empty())
+      return x;
+  for (const auto& step : draft.reply.plan().steps())
+    for (const auto& key : step.club_move().teams())
+      if (const auto team = find_present_team(draft, key))
+        if (auto playing = leaving_of(draft, **team); !playing.season.empty())
+          return playing;
+  return std::nullopt;
+}
+
 } // namespace
 
 void note_promotion(decision_draft& draft, league_copy& before) {
-  const auto first
-    = std::ranges::find_if_not(draft.leaving, &std::string::empty, &leaving_team::season);
-  if (first == draft.leaving.end())
+  const auto first = first_playing_team(draft);
+  if (!first)
     return;
   auto earlier = moves_after(before, draft.pyramid(), *first);
   auto later = moves_after(draft.league, draft.pyramid(), *first);

@@ -1,5 +1,6 @@
 #include "server/seasons/rollover_choices.hpp"
 
+#include "actors/league/fixture_manager/fixture_manager.pb.h"
 #include "actors/league/pyramid/league_description.hpp"
 #include "actors/league/pyramid/league_task.hpp"
 #include "actors/league/pyramid/pyramid.hpp"
@@ -8,6 +9,7 @@
 #include "server/shared/formats/schedule_phrases.hpp"
 #include "server/shared/reads/stream_folds.hpp"
 
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <optional>
@@ -119,6 +121,24 @@ RolloverConfirm choices_of(const actors::PyramidState& planned, const RolloverRe
   return choices;
 }
 
+/// A remembered placement must not keep a team that has since decided to leave.
+RolloverConfirm without_agreed_departures(entity_access& access, RolloverConfirm choices) {
+  std::map<std::string, actors::DivisionState> divisions;
+  const auto leaves = [&](const Placement& placement) {
+    const auto [at, is_new] = divisions.try_emplace(placement.from_league());
+    if (is_new && !at->first.empty())
+      if (const auto season = access.stored().state<actors::FixtureManagerState>(
+            "fixture-manager/" + at->first + '/' + choices.season()))
+        at->second = season->division();
+    return std::ranges::any_of(at->second.agreed(), [&placement](const AgreedChange& x) {
+      return x.team() == placement.team() && x.leaves();
+    });
+  };
+  auto& placements = *choices.mutable_placements();
+  placements.erase(std::remove_if(placements.begin(), placements.end(), leaves), placements.end());
+  return choices;
+}
+
 } // namespace
 
 tl::expected<RolloverConfirm, refusal> read_rollover_choices(
@@ -140,7 +160,7 @@ tl::expected<RolloverConfirm, refusal> read_rollover_choices(
   plain.set_season(request.season());
   plain.set_next_season(attempt->planned.task().plan().next_season());
   return preview_rollover(access, plain).map([&](const RolloverPlan& today) {
-    return choices_of(attempt->planned, plain, today);
+    return without_agreed_departures(access, choices_of(attempt->planned, plain, today));
   });
 }
 

@@ -85,7 +85,9 @@ export class MergerForm extends Component {
     const others = parties.filter(x => x !== leaving && (!leaving || !x.club === !leaving.club));
     const staying = others.find(x => x.id === state.staying);
     const isChosen = leaving && staying;
-    const isApart = isChosen && leaving.pyramid !== staying.pyramid;
+    const pairs = isChosen && leaving.club ? this.pairsOf(leaving, staying).filter(x => x.partner) : [];
+    const concerned = [staying, ...pairs.flatMap(x => [x.team, x.partner])];
+    const isApart = isChosen && concerned.some(x => x?.pyramid !== leaving.pyramid);
     const request = isChosen && !isApart ? this.request(leaving, staying) : null;
     const choose = name => id => this.setState({ [name]: id, ...undecided });
     return el(

@@ -106,7 +106,9 @@ decided<DecisionRegisterEvent> decision_register::decide(const state& all,
   const auto repeats = [&plan](const TeamDecisionRecord& x) {
     return x.plan().SerializeAsString() == plan.SerializeAsString();
   };
-  if (!all.decisions().empty() && repeats(*all.decisions().rbegin()))
+  // A team can enter again, and have that entry cancelled in the same way.
+  if (plan.kind() != DecisionPlan::ENTRY_CANCELLED && !all.decisions().empty()
+      && repeats(*all.decisions().rbegin()))
     return refuse(CONFLICT,
                   phrase("decision.already-made", "This decision has already been made."));
   TeamDecisionRun run;

@@ -169,6 +169,30 @@ test("a cancelled entry's place goes to the waiting list, and its fee is reverse
   assert.equal(await x.season.registered(), 'ash bay cove kingsley | dale ivybridge lyme moor pine');
 });
 
+test('neither an entry nor a remembered placement brings an absorbed team into the next season', async t => {
+  const x = await open(t);
+  await x.startNextSeason({ placements: [{ from_league: 'vale.2', team: 'lyme', to_league: 'vale.1' }] });
+  await x.command(`/seasons/${last}/rollover/undo`, {});
+  await x.saveForm({});
+  await x.approve(await x.enter('Oak'));
+  await x.settle();
+  const merged_teams = [
+    { team: 'lyme', to_team: 'moor' },
+    { team: 'oak', to_team: 'ash' }
+  ];
+  await x.make(await x.preview({ kind: 'MERGES', merged_teams }));
+  await x.startNextSeason(await x.must('GET', `/seasons/${last}/rollover/choices`));
+  assert.equal(await x.season.registered(), 'ash bay cove kingsley | dale ivybridge moor');
+});
+
+test('a merger of clubs alone says if it bars a promotion', async t => {
+  const x = await open(t);
+  await x.must('PATCH', '', { settings: { name: 'Vale', separate_club_teams: true }, mask: ['separate_club_teams'] });
+  for (const team of ['ash', 'kingsley']) await x.command('/clubs', { club: team, name: team, teams: [team] });
+  const preview = await x.preview({ kind: 'MERGES', club: 'kingsley', to_club: 'ash' });
+  says(preview, 'Promoted from Division One: Ivybridge, instead of Kingsley.');
+});
+
 test('a step that is rejected takes the earlier ones back, and no step reaches another league', async t => {
   const x = await open(t);
   await x.startNextSeason();
