@@ -86,10 +86,12 @@ private:
         entry.leagues.push_back(key);
     entry.mark = std::make_shared<undo_mark>();
     entry.mark->id = entry.id;
-    if (!is_undo)
-      marks_[record->number()] = entry.mark;
-    else if ((entry.mark->undoes = marks_[record->number()]))
-      entry.mark->undoes->is_undone = true;
+    if (auto& made = marks_[record->number()]; !is_undo) {
+      made = entry.mark;
+    } else if (made) {
+      made->is_undone = true;
+      entry.mark->undoes = made;
+    }
     keep(entry, group_of_entry(entry));
   }
 

@@ -129,6 +129,8 @@ private:
         credited.insert(x->team);
       }
     }
+    if (in_force == nullptr && reversed == nullptr)
+      return;
     line.set_document((in_force != nullptr ? in_force : reversed)->document);
     line.clear_reversal();
     if (in_force != nullptr && rest <= 0) {

@@ -137,7 +137,8 @@ task<inverse_step> run_registration(decision_run& w, DecisionStep step) {
   co_return result;
 }
 
-task<inverse_step> run_renaming(decision_run& w, const step_terms& terms, DecisionStep step) {
+task<inverse_step> run_renaming(decision_run& w, const step_terms& terms,
+                                const DecisionStep& step) {
   const auto& renaming = step.renaming();
   const auto& name = step.undoes() ? renaming.earlier_name() : renaming.name();
   if (!renaming.club().empty()) {
@@ -195,7 +196,7 @@ task<inverse_step> run_entry_step(decision_run& w, step_terms terms, DecisionSte
   co_return opposite_step(step);
 }
 
-task<inverse_step> run_balance(decision_run& w, const step_terms& terms, DecisionStep step) {
+task<inverse_step> run_balance(decision_run& w, const step_terms& terms, const DecisionStep& step) {
   auto merge = about_step_league<MoneyMerge>(terms);
   merge.set_duplicate(step.balance().team());
   if (!step.undoes())
@@ -203,7 +204,8 @@ task<inverse_step> run_balance(decision_run& w, const step_terms& terms, Decisio
   return call_for_step(w, merge, opposite_step(step));
 }
 
-task<inverse_step> run_club_move(decision_run& w, const step_terms& terms, DecisionStep step) {
+task<inverse_step> run_club_move(decision_run& w, const step_terms& terms,
+                                 const DecisionStep& step) {
   const auto& move = step.club_move();
   auto update = about_step_league<ClubUpdate>(terms);
   if (step.undoes() && move.from_club().empty()) {
@@ -253,7 +255,8 @@ task<inverse_step> run_official(decision_run& w, DecisionStep step) {
   co_return inverse;
 }
 
-task<inverse_step> run_rollover_undo(decision_run& w, const step_terms& terms, DecisionStep step) {
+task<inverse_step> run_rollover_undo(decision_run& w, const step_terms& terms,
+                                     const DecisionStep& step) {
   auto undo = about_step_league<RolloverUndo>(terms);
   undo.set_season(step.rollover().season());
   undo.set_fingerprint(step.rollover().fingerprint());
@@ -339,7 +342,7 @@ task<inverse_step> run_decision_step(decision_run& w, step_terms terms, Decision
     case DecisionStep::kRegistration:
       return run_registration(w, std::move(step));
     case DecisionStep::kRenaming:
-      return run_renaming(w, terms, std::move(step));
+      return run_renaming(w, terms, step);
     case DecisionStep::kCredit:
       return run_credit(w, std::move(terms), std::move(step));
     case DecisionStep::kEntry:
@@ -347,13 +350,13 @@ task<inverse_step> run_decision_step(decision_run& w, step_terms terms, Decision
         return run_entry_step<EntryReinstate>(w, terms, std::move(step));
       return run_entry_step<EntryCancel>(w, terms, std::move(step));
     case DecisionStep::kBalance:
-      return run_balance(w, terms, std::move(step));
+      return run_balance(w, terms, step);
     case DecisionStep::kClubMove:
-      return run_club_move(w, terms, std::move(step));
+      return run_club_move(w, terms, step);
     case DecisionStep::kClubRemoval:
       return run_club_removal(w, std::move(terms), std::move(step));
     case DecisionStep::kRollover:
-      return run_rollover_undo(w, terms, std::move(step));
+      return run_rollover_undo(w, terms, step);
     default:
       return run_official(w, std::move(step));
   }

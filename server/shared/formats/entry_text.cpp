@@ -34,9 +34,13 @@ phrase_parameter document_of_entry(uint32_t number, const Treasury& records) {
 } // namespace
 
 const MoneyEntry& original_entry(const MoneyEntry& entry, const Treasury& records) {
-  const auto* earlier
-    = actors::find_entry(records, entry.reverses() != 0 ? entry.reverses() : entry.applies_to());
-  return earlier && earlier->entry() < entry.entry() ? original_entry(*earlier, records) : entry;
+  for (const auto* x = &entry;;) {
+    const auto* earlier
+      = actors::find_entry(records, x->reverses() != 0 ? x->reverses() : x->applies_to());
+    if (!earlier || earlier->entry() >= x->entry())
+      return *x;
+    x = earlier;
+  }
 }
 
 phrase money_kind_text(MoneyEntry::Kind kind) {
