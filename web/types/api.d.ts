@@ -898,6 +898,7 @@ declare namespace Api {
         listed: TeamRef;
         season: string;
         team: string;
+        without_places: boolean;
     };
     type DecisionStep_Entry = {
         form: number;

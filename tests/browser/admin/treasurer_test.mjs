@@ -248,7 +248,10 @@ test('a repeated charge is questioned and undone, and an exact payment goes to i
   await checkBothSizes('invoice-choice', taps.page);
   await taps.tap('Record payment');
   await sees('Recorded £30.00', taps.page);
-  assert.deepEqual((await x.statement('bay')).lines.map(y => y.unpaid), ['12000', '0', '0']);
+  assert.deepEqual(
+    (await x.statement('bay')).lines.map(y => y.unpaid),
+    ['12000', '0', '0']
+  );
 });
 
 test('a year is closed and read again, and the next invoice number is set', async () => {

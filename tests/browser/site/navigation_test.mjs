@@ -33,7 +33,9 @@ async function open(t, address, role, viewport = laptop) {
 const bottomOf = locator => locator.evaluate(x => x.getBoundingClientRect().bottom);
 const phone = { width: 390, height: 844 };
 const isOnFirstScreen = locator =>
-  locator.evaluate(x => x.getBoundingClientRect().bottom + scrollY < innerHeight - document.querySelector('nav.bottom').offsetHeight);
+  locator.evaluate(
+    x => x.getBoundingClientRect().bottom + scrollY < innerHeight - document.querySelector('nav.bottom').offsetHeight
+  );
 const api = async (method, path, body) => {
   const headers = { Authorization: `Bearer ${site.people.admin.token}`, 'Content-Type': 'application/json' };
   const reply = await fetch(site.base + path, { method, headers, body: JSON.stringify(body) });
@@ -151,7 +153,9 @@ test('on a phone, This week starts with a score box and leads to what needs atte
   assert.ok((await bottomOf(page.locator('.task').first())) < phone.height);
   await page.setViewportSize(laptop);
   await button.waitFor({ state: 'hidden' });
-  const lefts = await page.locator('.entry-details > .link').evaluateAll(all => all.map(x => x.getBoundingClientRect().left));
+  const lefts = await page
+    .locator('.entry-details > .link')
+    .evaluateAll(all => all.map(x => x.getBoundingClientRect().left));
   assert.ok(lefts.length > 1);
   assert.equal(new Set(lefts).size, 1, 'the referee links line up');
 });
@@ -161,7 +165,8 @@ test('a secretary sees a match’s goals where a visitor does', async t => {
   const address = at(`match/${fixtures.find(x => x.score?.home > 1).number}`);
   const pages = [await open(t, address), await open(t, address, 'admin')];
   await pages[1].locator('.match-admin').waitFor();
-  const gap = async page => (await page.locator('ol.goals').boundingBox()).y - (await bottomOf(page.locator('.match-page > .card').first()));
+  const gap = async page =>
+    (await page.locator('ol.goals').boundingBox()).y - (await bottomOf(page.locator('.match-page > .card').first()));
   for (const size of [laptop, phone]) {
     for (const page of pages) await page.setViewportSize(size);
     assert.equal(await gap(pages[1]), await gap(pages[0]));

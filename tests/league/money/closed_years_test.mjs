@@ -24,8 +24,12 @@ test('a closed year stays readable, and its debts, bank lines and numbers go on'
   const reads = async () => ({
     clubs: (await x.get(x.money)).clubs,
     lines: (await x.get(x.teamPath('ash', '/statement?all_years=true'))).lines,
-    summaries: await Promise.all(['', '?from=2023-07-01&to=2024-06-30', '?from=2025-07-01'].map(y => x.get(`${x.money}/summary${y}`))),
-    sheet: (await node.server.ask('op', 'GET', `${x.money}/accounts.xlsx`)).text.match(/<sheetData>.*<\/sheetData>/su)[0]
+    summaries: await Promise.all(
+      ['', '?from=2023-07-01&to=2024-06-30', '?from=2025-07-01'].map(y => x.get(`${x.money}/summary${y}`))
+    ),
+    sheet: (await node.server.ask('op', 'GET', `${x.money}/accounts.xlsx`)).text.match(
+      /<sheetData>.*<\/sheetData>/su
+    )[0]
   });
   const open = await reads();
   assert.equal((await x.close('2024-06-30')).archived, 1);
@@ -35,7 +39,10 @@ test('a closed year stays readable, and its debts, bank lines and numbers go on'
   assert.deepEqual([opening, earlier.map(y => y.unpaid), lines], ['2500', ['2500'], []]);
 
   const payment = { team: 'ash', amount: pounds(200), date: '2023-09-01' };
-  assert.equal((await x.send('POST', `${x.money}/payments`, { payments: [{ ...payment, bank_line: 'a1' }] })).skipped, 1);
+  assert.equal(
+    (await x.send('POST', `${x.money}/payments`, { payments: [{ ...payment, bank_line: 'a1' }] })).skipped,
+    1
+  );
   for (const [code, path, body] of [
     ['closed-date', 'payments', { payments: [payment] }],
     ['closed-date', 'payments', { payments: [{ ...payment, date: '2020-01-01', bank_line: 'a0' }] }],
@@ -69,7 +76,8 @@ test("undoing a closed year's fine refunds what the club had to pay for it", asy
   await x.undoEntry((await x.history('FINE'))[0]);
   await becomes(x.owed, { Bay: -25, Cove: -9 });
   await x.audit(auditor);
-  for (const entry of await x.history('RESULT_REMOVED')) await x.undoEntry((await x.history('RESULT_REMOVED')).find(y => y.id === entry.id));
+  for (const entry of await x.history('RESULT_REMOVED'))
+    await x.undoEntry((await x.history('RESULT_REMOVED')).find(y => y.id === entry.id));
   await x.undoEntry((await x.history('FINE'))[0]);
   await becomes(x.owed, {});
   await x.audit(auditor);
@@ -96,7 +104,11 @@ test('a running restore continues the numbers, and any other warns until they ar
   assert.equal(await invoice(), 'INV-0004');
 
   assert.match(await restore('whole', backup), /Warning: .*invoices and receipts/u);
-  await becomes(x.status, { next_numbers: { invoice: 2, receipt: 2, adjustment: 1 }, numbers_in_doubt: true, percent_full: 0 });
+  await becomes(x.status, {
+    next_numbers: { invoice: 2, receipt: 2, adjustment: 1 },
+    numbers_in_doubt: true,
+    percent_full: 0
+  });
   const renumber = number => ['PUT', `${x.money}/numbers`, { next_numbers: { invoice: number } }];
   assert.equal((await x.refusal(...renumber(1))).phrase.code, 'money.number-used');
   for (const number of [5000, 5]) await x.send(...renumber(number));
@@ -117,7 +129,11 @@ test('the audit reports a fine that full accounts refused, and closing the year 
   // Refunds may use the reserve, and use it up without becoming unpaid charges.
   for (const count of [1500, 250, 30, 4, 1]) while (await record('REFUND', count));
   await x.send('POST', x.teamPath('cove', '/fines'), { amount: pounds(9), reason: title });
-  const audit = () => node.run('audit').then(() => '', why => why.stdout);
+  const audit = () =>
+    node.run('audit').then(
+      () => '',
+      why => why.stdout
+    );
   await becomes(async () => /A fine of 900 minor units of GBP for cove was never booked/u.test(await audit()), true);
   const owed = await x.owed();
   await x.close(await today(x));

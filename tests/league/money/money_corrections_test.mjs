@@ -99,7 +99,11 @@ test('a repeated fee is questioned or skipped, and History undoes a whole charge
   const again = { all_teams: true, amount: pounds(10), title: 'entry  FEE' };
   const { detail } = await x.refusal('POST', `${x.money}/charges`, { ...again, on_repeat: 'ASK' });
   assert.equal(detail, '3 teams already have this charge.');
-  const { skipped, entries } = await x.send('POST', `${x.money}/charges`, { ...again, title: 'Entry fee', on_repeat: 'SKIP' });
+  const { skipped, entries } = await x.send('POST', `${x.money}/charges`, {
+    ...again,
+    title: 'Entry fee',
+    on_repeat: 'SKIP'
+  });
   assert.deepEqual([skipped, (await x.owed()).Ashford], [3, 20]);
   await x.pay('dale', 10);
   await x.reduce(entries[0].entry, entries[0].parts[0].team, 1);
@@ -115,7 +119,10 @@ test('a repeated fee is questioned or skipped, and History undoes a whole charge
       'op charge.create FEE UNDOABLE'
     ]
   );
-  assert.deepEqual([history[2].text, history[3].text], ['Dale paid £10.00', '5 teams were charged £10.00 each for "Entry fee"']);
+  assert.deepEqual(
+    [history[2].text, history[3].text],
+    ['Dale paid £10.00', '5 teams were charged £10.00 each for "Entry fee"']
+  );
   await x.undoEntry(history[3]);
   assert.deepEqual(await x.owed(), { Ashford: 10, Bay: 10, Cove: 10, Dale: -10 });
   assert.equal((await x.history('FEE'))[2].state, 'UNDONE');
@@ -141,7 +148,9 @@ test("a club's advance payment pays a team's fee and fine, which stay paid when 
 test('a bank line pays for two clubs once, and a reversed share can be recorded again', async () => {
   const x = await MoneyLeague.open(server);
   const record = (...teams) =>
-    x.send('POST', `${x.money}/payments`, { payments: teams.map(team => ({ team, amount: pounds(5), bank_line: 'a1' })) });
+    x.send('POST', `${x.money}/payments`, {
+      payments: teams.map(team => ({ team, amount: pounds(5), bank_line: 'a1' }))
+    });
   const { entries } = await record('bay', 'cove');
   assert.equal((await record('bay', 'cove', 'dale')).skipped, 3);
   await x.reverse(entries[1].entry);
@@ -162,7 +171,15 @@ test('an invoice and a receipt keep their names, shares, address and tax note', 
     return lines.map(({ entry, other_parts: others, text }) => {
       const issuer = letterheads.find(y => y.letterhead === entry.heading.letterhead);
       const shares = [...entry.parts, ...others].map(y => `${y.name} ${y.amount}`).sort();
-      return [entry.document, issuer.league_name, issuer.address, issuer.tax_note, entry.heading.club_name, text, ...shares].join('|');
+      return [
+        entry.document,
+        issuer.league_name,
+        issuer.address,
+        issuer.tax_note,
+        entry.heading.club_name,
+        text,
+        ...shares
+      ].join('|');
     });
   };
   const issued = await documents('ash');
@@ -174,7 +191,8 @@ test('an invoice and a receipt keep their names, shares, address and tax note', 
   await changeClub(x, { name: 'Ashton', remove_teams: ['elm'] });
   for (const team of ['ash', 'bay']) await x.send('PATCH', x.teamPath(team), { name: `New ${team}` });
   await fine(x, 'ash', 1);
-  for (const team of ['ash', 'elm']) await addAccount(server, 'op', `${x.key}/${team}-1`, 'TEAM_OWNER', { teams: [team] });
+  for (const team of ['ash', 'elm'])
+    await addAccount(server, 'op', `${x.key}/${team}-1`, 'TEAM_OWNER', { teams: [team] });
   const later = 'INV-0003|City League|2 Low Street||Ashton|Fine: No nets|New ash 100';
   await becomes(() => documents('ash', `${x.key}/ash-1`), [...issued, later]);
   assert.deepEqual(await documents('elm'), issued.slice(0, 2));

@@ -31,7 +31,10 @@ for (const [name, treat] of Object.entries({
   waived: x => x.reverse(1),
   'written off': x => x.pay('bay', 25, { kind: 'WRITE_OFF' }),
   'partly paid': x => x.pay('bay', 10),
-  'written off and then reduced': async x => [await x.pay('bay', 20, { kind: 'WRITE_OFF' }), await x.reduce(1, 'bay', 10)]
+  'written off and then reduced': async x => [
+    await x.pay('bay', 20, { kind: 'WRITE_OFF' }),
+    await x.reduce(1, 'bay', 10)
+  ]
 }))
   test(`a fine that was ${name} comes back as it was when the removal of its result is undone`, async t => {
     const { site, x } = await openLeague(t);

@@ -58,7 +58,9 @@ export class DecidedLeague extends EntryLeague {
 
   /** Undoes the newest decision that is in force, as History offers it. */
   async undo(season) {
-    const { undo, obstacle } = (await this.history(season, 'TEAM_DECISION')).find(x => x.state !== 'UNDONE' && !x.undoes);
+    const { undo, obstacle } = (await this.history(season, 'TEAM_DECISION')).find(
+      x => x.state !== 'UNDONE' && !x.undoes
+    );
     assert.ok(undo, obstacle);
     await this.command(undo.path, JSON.parse(undo.body));
   }
