@@ -7,7 +7,7 @@ import { teamPath } from '../signed_in/catalogue.js';
 import { Form } from '../signed_in/forms.js';
 import { send } from '../signed_in/outbox.js';
 import { Editing, inTurn } from '../signed_in/setup_pieces.js';
-import { readRenewals, refreshed } from './entry_data.js';
+import { readRenewals, refreshed } from '../signed_in/entry_data.js';
 import { entryText, longestText } from './entry_text.js';
 import { texts } from './texts/entries.js';
 

@@ -87,7 +87,7 @@ const hints = {
   'table.adjust': { needs: 'team points' },
   'team.withdraw': { needs: 'team' },
   'team.merge': { needs: 'team duplicate' },
-  'team.create': { needs: 'name', unasked: 'team squad' },
+  'team.create': { needs: 'name', unasked: 'team squad after_season' },
   'text.strike': { needs: 'text' },
   'team.fine': { needs: 'amount', unasked: 'id undoes' },
   'fixture.add': { needs: 'home away' },

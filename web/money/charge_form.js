@@ -87,7 +87,7 @@ export class ChargeForm extends Component {
   question(count, others) {
     const choose = answer => event => {
       this.answer = answer;
-      event.currentTarget.form.requestSubmit();
+      event.currentTarget.form.querySelector('[type=submit]').click();
     };
     return div(
       { class: 'consequences money-question', role: 'alert', ref: reveal },

@@ -80,20 +80,13 @@ task<inverse_step> run_cup_place(decision_run& w, DecisionStep step, bool is_pre
     co_return DecisionStep{};
   update->set_preview(is_preview);
   auto inverse = opposite_step(step);
-  if (auto& place = *inverse.mutable_cup_place(); !step.undoes()) {
-    *place.mutable_listed() = *std::ranges::find(cup->teams(), place.team(), &TeamRef::team);
-    place.set_without_places(cup->format().places() == 0);
-  }
   const auto changed = co_await w.call(*update, no_timeout);
   if (!changed)
     co_return tl::unexpected{changed.error()};
-  if (step.undoes() && !is_preview && step.cup_place().without_places()
-      && std::cmp_equal(changed->format().places(), changed->teams_size())) {
-    auto full = about_step_season<CupUpdate>(step.cup_place());
-    full.set_revision(changed->revision());
-    *full.mutable_format() = changed->format();
-    full.mutable_format()->clear_places();
-    co_await w.call(full, no_timeout);
+  if (auto& place = *inverse.mutable_cup_place(); !step.undoes()) {
+    *place.mutable_listed() = *std::ranges::find(cup->teams(), place.team(), &TeamRef::team);
+    *place.mutable_format() = cup->format();
+    place.set_revision(changed->revision());
   }
   co_return inverse;
 }
@@ -311,6 +304,9 @@ std::optional<CupUpdate> cup_place_command(const Cup& cup, const DecisionStep& s
     *update.add_add_teams() = place.listed();
   else
     update.add_remove_teams(place.team());
+  // It has the team's round, the teams that it is kept apart from, and the number of places.
+  if (step.undoes() && cup.revision() == place.revision())
+    *update.mutable_format() = place.format();
   return update;
 }
 

@@ -119,7 +119,7 @@ test('two teams that play each other are merged, as the preview says', async () 
   await sees('There is already a team called "Dale"');
   assert.deepEqual((await list()).rules.withdrawn, []);
   await page.fill('main [name=name]', 'Bay Cove');
-  await sees('1 result will no longer count');
+  await sees('Their result will no longer count');
   await sees('9 remaining matches will be void');
   await sees('Bay play as Bay Cove from now on');
   await checkPage(page, 'discipline-merger-phone', { whole: true });

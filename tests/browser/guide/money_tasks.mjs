@@ -24,6 +24,7 @@ test('teams are charged, and a payment is recorded, imported and reversed', asyn
     'Date,Description,Amount\n2025-09-14,NORTHGATE ROVERS,30.00\n2025-09-15,NORTHGATE ROVERS,5.00\n'
   );
   await fill(page, { 'Bank statement': { name: 'bank.csv', mimeType: 'text/csv', buffer } });
+  await read(page, 'Split');
   await press(page, 'Record 2 payments');
   await sees(page, 'Recorded 2 payments.');
 

@@ -114,6 +114,16 @@ test('a player is suspended, and the suspension is lifted', async () => {
   await sees(page, `${name} can play again.`);
 });
 
+test('an expulsion and a merger are previewed', async () => {
+  const page = await secretary();
+  await open(page, 'Discipline', 'Withdraw or expel a team');
+  await fill(page, { Team: 'Abbey Vale', 'What has happened': 'The team is expelled', When: 'From next season' });
+  await read(page, 'Expel team');
+  await press(page, 'Cancel', 'Merge clubs or teams');
+  await fill(page, { 'Club or team that is absorbed': 'Abbey Vale', 'Club or team that continues': { index: 1 } });
+  await read(page, 'What will happen', 'Merge teams');
+});
+
 test('a team is withdrawn', async () => {
   const match = (await matches()).filter(playedBy('abbey-vale')).find(isComing);
   const page = await secretary();

@@ -28,6 +28,7 @@ test('a ground gets a second pitch and closed dates', async () => {
   await fill(page, { Pitches: '2' });
   await press(page, 'Add closed dates');
   await fill(page, { 'What is closed': 'Whole ground', From: inDays(205) });
+  await read(page, 'Only on some weekdays or from a certain time');
   await press(page, 'Save');
   await sees(page, 'Mill Lane saved.');
   const ground = (await season()).grounds.find(x => x.name === 'Mill Lane');
@@ -43,6 +44,9 @@ test('two teams are grouped into a club', async () => {
   await sees(page, 'Station Sports Club saved.');
   const club = (await season()).clubs.find(x => x.name === 'Station Sports Club');
   assert.deepEqual([...club.teams].sort(), ['post-office', 'railway-athletic']);
+  await open(page, 'Discipline', 'Merge clubs or teams');
+  await fill(page, { 'Club or team that is absorbed': 'Station Sports Club' });
+  await read(page, 'Merge clubs');
 });
 
 test('a team moves to another division, and its new matches get dates', async () => {
@@ -79,6 +83,8 @@ test('the season is ended early, and a division is reopened and ended again', as
   for (const team of ['Canal Street', 'Elm Town']) {
     await open(page, 'Discipline', 'Withdraw or expel a team');
     await fill(page, { Team: team });
+    await read(page, 'What will happen');
+    for (const fee of await page.locator('select[name^=fee-]').all()) await fee.selectOption('0');
     await press(page, 'Withdraw team');
     await page.locator('.confirmation', { hasText: team }).waitFor();
   }

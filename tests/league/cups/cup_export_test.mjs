@@ -40,9 +40,11 @@ const formats = ['fixtures', 'fixtures.xlsx', 'fixtures.csv', 'fixtures.csv?loca
 async function assertRoundTrips(at, files = formats) {
   for (const file of files) {
     const reply = await fetch(`${front.base}${at}/${file}`, { headers });
-    // A cup has no calendar until a match has a date.
-    if (reply.status === 404 && file.endsWith('ics')) continue;
     const body = await reply.arrayBuffer();
+    if (file.endsWith('ics') && !(await send('GET', `${at}/fixtures`)).fixtures.some(x => x.date && x.state !== 'REMOVED')) {
+      assert.doesNotMatch(Buffer.from(body).toString(), /BEGIN:VEVENT/u);
+      continue;
+    }
     const query = { into: `copy${++copies}.101` };
     const { league, season } = await importFile(body, query);
     const ignored = file.endsWith('ics') ? ['reason', 'ground', 'pitch'] : [];

@@ -3,7 +3,7 @@ import { checkField, hint, problem, selectField, textField } from '../../compone
 import { Component, div, el, p } from '../../components/elements.js';
 import { phraseText } from '../../components/phrases.js';
 import { CancelEntryForm } from '../../decisions/decision_forms.js';
-import { entriesOfCup, refreshed } from '../../entries/entry_data.js';
+import { entriesOfCup, refreshed } from '../../signed_in/entry_data.js';
 import { audienceNote } from '../../signed_in/audience.js';
 import { send } from '../../signed_in/outbox.js';
 import { teamName } from '../../shared/cup_words.js';

@@ -2,7 +2,7 @@
 import { buttonRow, hint, numberField } from '../../components/controls.js';
 import { h2, p, section } from '../../components/elements.js';
 import { linkButton } from '../../components/pieces.js';
-import { readEntries, toNewEntryForm } from '../../entries/entry_data.js';
+import { readEntries, toNewEntryForm } from '../../signed_in/entry_data.js';
 import { toLeague } from '../../shared/route.js';
 import { sendsMail } from '../../signed_in/catalogue.js';
 import { freePlaces, toCupAdmin } from './cup_data.js';

@@ -8,7 +8,7 @@ import { Form } from '../../signed_in/forms.js';
 import { pyramidPath } from '../../signed_in/league_season.js';
 import { send } from '../../signed_in/outbox.js';
 import { Editing } from '../../signed_in/setup_pieces.js';
-import { refreshed } from '../entry_data.js';
+import { refreshed } from '../../signed_in/entry_data.js';
 import { longestText } from '../entry_text.js';
 import { texts } from '../texts/entries.js';
 import { approveAll, canInvite, proposedClub, sendApproval } from './approval.js';

@@ -15,7 +15,7 @@ import { pyramidFor, pyramidPath, readLeagueSeason } from '../../signed_in/leagu
 import { send } from '../../signed_in/outbox.js';
 import { InlineEditor, page } from '../../signed_in/setup_pieces.js';
 import { mayDiscard } from '../../signed_in/unsaved.js';
-import { awaitsDecision, readEntries, readRenewals, refreshed } from '../entry_data.js';
+import { awaitsDecision, readEntries, readRenewals, refreshed } from '../../signed_in/entry_data.js';
 import { entryText } from '../entry_text.js';
 import { answerRow, RenewalForm } from '../renewals.js';
 import { texts as sharedTexts } from '../../signed_in/texts/shared.js';

@@ -1,7 +1,7 @@
 // What the rollover's page says about entries that are still open.
 import { hint } from '../../components/controls.js';
 import { pyramidFor } from '../../signed_in/league_season.js';
-import { awaitsDecision, readEntries, readRenewals } from '../entry_data.js';
+import { awaitsDecision, readEntries, readRenewals } from '../../signed_in/entry_data.js';
 import { texts } from '../texts/entries.js';
 
 /** @param {{where: import('../../signed_in/league_season.js').Where}} properties */

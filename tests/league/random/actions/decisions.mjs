@@ -103,6 +103,8 @@ async function makeAndUndo(league, request, subject) {
   // The withdrawal of a division's last open matches can start its split or its play-offs.
   if (!entry.undo) return keepDecision(league, planned.plan, entry);
   await fineBookOf(league).duringUndo(() => sendWithKill(league, entry.undo.path, JSON.parse(entry.undo.body)));
+  for (const { form, team } of stepsOf(planned.plan, 'entry'))
+    league.records.forms.find(x => x.form === form).cancelAndReinstate(team, league.nowMs());
   await league.check(undoRestores, async () => {
     const after = withoutNewIdentifiers(await readRestorable(league), before, league.competitions);
     return differences(comparable(before), comparable(after), counters);

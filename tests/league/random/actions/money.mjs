@@ -51,6 +51,7 @@ addRead('money', async ({ client, records, divisions }) => {
 
 afterRead(league => {
   const [book, { season, now }, nowMs] = [fineBookOf(league), league, league.nowMs()];
+  for (const x of Object.values(now.teams)) (league.records.teamKeys ??= {})[x.name] = x.team;
   book.followTime(season, nowMs);
   for (const key of league.competitions) book.followCompetition(key, season, nowMs, now[key]);
 });
@@ -112,7 +113,7 @@ export async function checkMoney(league) {
       return findProblems(fineBookOf(league).fines);
     });
   await check(finesFollow, fines => fineFaults(statements, fines));
-  await check(proposalsFollow, fines => proposalFaults(Object.values(league.now.money), fines));
+  await check(proposalsFollow, fines => proposalFaults(Object.values(league.now.money), fines, league.records.teamKeys));
   await check(addsUp, fines => balanceFaults(statements, league.booked, fines));
   await check(writeOffsFollow, () => writeOffFaults(statements));
   await check(creditMoves, () => movedCreditFaults(statements));

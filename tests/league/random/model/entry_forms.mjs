@@ -41,6 +41,13 @@ export class EntryForm {
     this.fillPlaces(nowMs);
   }
 
+  /** An approved entry is cancelled, and that is undone. Each application whose stage changes is kept for longer. */
+  cancelAndReinstate(team, nowMs) {
+    const entered = this.applications.find(x => x.team === team && x.stage === 'APPROVED');
+    const next = this.taken <= this.terms.capacity && this.applications.find(x => x.stage === 'WAITING');
+    for (const x of [entered, next]) if (x?.expiresMs > nowMs) this.setStage(x, x.stage, nowMs);
+  }
+
   add(application, nowMs) {
     this.applications.push(application);
     this.setStage(application, 'WAITING', nowMs);

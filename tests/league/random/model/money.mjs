@@ -120,19 +120,20 @@ export function describeProposal(books, { team, amount }) {
   );
 }
 
-export function describeListed(books, { name, amount }) {
+/** A joined league lists a team under the name that it had there. `keys` has the teams' keys by all names so far. */
+export function describeListed(books, { name, amount }, keys = {}) {
   return proposalText(
     amount.minor_units,
-    listedTeams(books).find(x => x.name === name)
+    listedTeams(books).find(x => x.name === name) ?? listedTeams(books).find(x => x.team === keys[name])
   );
 }
 
-export const listedProposals = books => books.flatMap(x => x.proposed).map(x => describeListed(books, x));
+export const listedProposals = (books, keys) => books.flatMap(x => x.proposed).map(x => describeListed(books, x, keys));
 
-export function proposalFaults(books, fines) {
+export function proposalFaults(books, fines, keys) {
   return listDifferences(
     fines.filter(x => x.state === 'PROPOSED').map(x => describeProposal(books, x)),
-    listedProposals(books)
+    listedProposals(books, keys)
   );
 }
 

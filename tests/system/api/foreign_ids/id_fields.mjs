@@ -123,6 +123,7 @@ export const answeredOtherwise = {
   'rollover.preview pyramid': 422,
   'schedule.draft pyramid': 422,
   'schedule.rearrange pyramid': 422,
+  'teamdecision.preview pyramid': 422,
   // It is looked for in the administrator's own league.
   'club.update add_officials': 'club.foreign-account',
   'league.history league': 'history.no-division',
@@ -138,6 +139,8 @@ export const answeredOtherwise = {
   'schedule.rearrange matches.league': 'schedule.no-such-match',
   'season.import within': 'import.unknown-league',
   'season.next lower': 'season.next-other-league',
+  // The rest of this plan is not valid. The club would refuse the account, as in club.update.
+  'teamdecision.make plan.steps.club_move.officials': 422,
   'team.move from_league': 'league.unknown-division',
   'team.move to_league': 'league.unknown-division'
 };

@@ -1,20 +1,20 @@
 // The reads and commands of entry forms, for people who are signed in.
 import { expire, read, refresh } from '../components/data.js';
 import { toLeague } from '../shared/route.js';
-import { pyramidPath } from '../signed_in/league_season.js';
+import { pyramidPath } from './league_season.js';
 
-/** @param {import('../signed_in/league_season.js').Where} where */
+/** @param {import('./league_season.js').Where} where */
 export const readEntries = where => read(`${pyramidPath(where)}entries`);
 
 /**
  * The address of the editor for a cup's new form.
- * @param {import('../signed_in/league_season.js').Where} cup
+ * @param {import('./league_season.js').Where} cup
  */
 export const toNewEntryForm = cup => toLeague(cup, 'entries', 'new');
 
 /**
  * The approved entries of a cup. None while they are loading.
- * @param {import('../signed_in/league_season.js').Where} cup
+ * @param {import('./league_season.js').Where} cup
  */
 export function entriesOfCup(cup) {
   const { forms = [], teams = [] } = readEntries(cup).data ?? {};
