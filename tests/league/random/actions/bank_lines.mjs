@@ -17,7 +17,8 @@ async function splitLine(league) {
   const book = async (path, body) => {
     const { ok, json } = await league.sendValid('POST', moneyPath(pyramid, path), body);
     const entries = ok ? json.entries : [];
-    league.booked.push(...entries.flatMap(x => x.parts));
+    // In a joined league, the reply also has the entry that carries the amount across.
+    league.booked.push(...entries.filter(x => x.kind === 'PAYMENT').flatMap(x => x.parts));
     return entries;
   };
   const { bank_line } = await preview();
