@@ -884,6 +884,13 @@ async function keepAccounts(client: League) {
   await done(client.POST(`${money}/charges`, { params, body: fee }));
   const entry = (await done(client.POST(`${money}/charges`, { params, body: fee }))).entries?.[0].entry ?? 0;
   await done(client.POST(`${money}/entries/{entry}/reversal`, { params: { path: { ...params.path, entry } }, body: {} }));
+  const levy = (await done(client.POST(`${money}/charges`, { params, body: fee }))).entries?.[0].entry ?? 0;
+  const invoice = { path: { ...params.path, entry: levy } };
+  await done(client.POST(`${money}/entries/{entry}/credit-notes`, { params: invoice, body: { team: 'ash', amount: pounds(100) } }));
+  await done(client.POST(`${money}/reversals`, { params, body: { entries: [levy] } }));
+  const { next_numbers } = await done(client.GET(`${money}/status`, { params }));
+  await done(client.PUT(`${money}/numbers`, { params, body: { next_numbers } }));
+  await done(client.POST(`${money}/closed-years`, { params, body: { date: '2020-06-30' } }));
   const file = btoa('Date,Description,Amount\n2022-08-14,INV-0001,20.00\n');
   const { lines = [] } = await done(client.POST(`${money}/bank-statement`, { params, body: { file } }));
   const payments = lines.map(({ team, amount, bank_line }) => ({ team, amount, bank_line }));

@@ -64,7 +64,9 @@ async function decideProposals(league) {
   const label = describeProposal(books, league.random.pick(proposed));
   const isIssued = league.random.chance(0.6);
   for (const [pyramid, book] of Object.entries(league.now.money)) {
-    const numbers = book.proposed.filter(x => describeListed(books, x, league.records.teamKeys) === label).map(x => x.fine);
+    const numbers = book.proposed
+      .filter(x => describeListed(books, x, league.records.teamKeys) === label)
+      .map(x => x.fine);
     if (numbers.length === 0) continue;
     const [path, body] = [moneyPath(pyramid, '/fine-decisions'), { [isIssued ? 'issue' : 'dismiss']: numbers }];
     if (!(await sendAs(league, forMoneyWork(league, pyramid), 'POST', path, body)).ok) return false;

@@ -113,7 +113,9 @@ export async function checkMoney(league) {
       return findProblems(fineBookOf(league).fines);
     });
   await check(finesFollow, fines => fineFaults(statements, fines));
-  await check(proposalsFollow, fines => proposalFaults(Object.values(league.now.money), fines, league.records.teamKeys));
+  await check(proposalsFollow, fines =>
+    proposalFaults(Object.values(league.now.money), fines, league.records.teamKeys)
+  );
   await check(addsUp, fines => balanceFaults(statements, league.booked, fines));
   await check(writeOffsFollow, () => writeOffFaults(statements));
   await check(creditMoves, () => movedCreditFaults(statements));
