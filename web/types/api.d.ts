@@ -894,11 +894,12 @@ declare namespace Api {
         team: string;
     };
     type DecisionStep_CupPlace = {
+        format: CupFormat;
         league: string;
         listed: TeamRef;
+        revision: number;
         season: string;
         team: string;
-        without_places: boolean;
     };
     type DecisionStep_Entry = {
         form: number;
