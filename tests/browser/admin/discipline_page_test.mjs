@@ -111,56 +111,6 @@ test('a player of another division is suspended and a team is fined', async () =
   assert.equal((await league.get(teamOf('mill.2', 'glen'))).balances[0].minor_units, '10000000');
 });
 
-test('two teams that play each other are merged, as the preview says', async () => {
-  await record('mill.1', 'bay', 'cove', { home: 1, away: 1 });
-  await open('discipline');
-  await tap('Merge clubs or teams');
-  await submit({ leaving: 'mill.1/cove', staying: 'mill.1/bay', name: 'Dale' });
-  await sees('There is already a team called "Dale"');
-  assert.deepEqual((await list()).rules.withdrawn, []);
-  await page.fill('main [name=name]', 'Bay Cove');
-  await sees('Their result will no longer count');
-  await sees('9 remaining matches will be void');
-  await sees('Bay play as Bay Cove from now on');
-  await checkPage(page, 'discipline-merger-phone', { whole: true });
-  await submit({});
-  await sees('Cove merged with Bay.');
-  const { fixtures, rules } = await list();
-  assert.deepEqual([rules.withdrawn[0].team, fixtures.filter(x => x.state === 'VOID').length], ['cove', 9]);
-  await eventually(async () => (await list()).teams.some(x => x.name === 'Bay Cove'), 'the new name');
-  for (const address of ['table', 'team/bay']) {
-    await open(address);
-    const match = page.locator('main li', { hasText: 'Does not count' });
-    assert.match(await match.innerText(), /(?<!Bay )Cove/u, address);
-  }
-});
-
-test('History undoes a result in another division, and refuses an undo that is out of date', async () => {
-  await record('mill.2', 'glen', 'holt', { home: 4, away: 0 });
-  const { number, date } = await matchOf('mill.2', 'isle', 'kirk');
-  const path = `${seasonOf('mill.2')}/fixtures/${number}`;
-  await league.send('PATCH', path, { postponed: true, reason: 'Waterlogged' });
-  await open('history');
-  const spoken = new Date(date).toLocaleDateString('en-GB', { day: 'numeric', month: 'long', timeZone: 'UTC' });
-  await sees(`Isle v Kirk was postponed from ${spoken}`);
-  await sees('Cove merged with Bay');
-  await checkPage(page, 'history-phone');
-  await page.selectOption('main [name=division]', { label: 'Division One' });
-  await entry('Cove merged with Bay').waitFor({ state: 'detached' });
-  await undo('Glen v Holt finished 4–0');
-  await entry('Glen v Holt finished 4–0').getByText('Undone').waitFor();
-  assert.equal((await matchOf('mill.2', 'glen', 'holt')).score, undefined);
-
-  // Somebody else rearranges the match just before the undo arrives.
-  await page.route('**/restorations', async route => {
-    await league.send('PATCH', path, { date: '2025-05-04' });
-    await route.continue();
-  });
-  await undo('Isle v Kirk was postponed');
-  await sees('Isle v Kirk has changed since you saw it.');
-  assert.equal((await matchOf('mill.2', 'isle', 'kirk')).date, '2025-05-04');
-});
-
 const second = seasonOf('mill.2');
 const sheetOf = async ({ number }) => (await league.get(second + '/desk')).sheets.find(x => x.number === number);
 const hasCards = (match, count) =>
@@ -187,6 +137,56 @@ describe('once the upgrade of the stored league is finished', () => {
     await front.mustRun('upgrade', 'finish');
     const walkover_fine = { currency: 'GBP', minor_units: 2500 };
     await league.send('PATCH', second + '/desk', { rules: { cards: true, walkover_fine } });
+  });
+
+  test('two teams that play each other are merged, as the preview says', async () => {
+    await record('mill.1', 'bay', 'cove', { home: 1, away: 1 });
+    await open('discipline');
+    await tap('Merge clubs or teams');
+    await submit({ leaving: 'mill.1/cove', staying: 'mill.1/bay', name: 'Dale' });
+    await sees('There is already a team called "Dale"');
+    assert.deepEqual((await list()).rules.withdrawn, []);
+    await page.fill('main [name=name]', 'Bay Cove');
+    await sees('Their result will no longer count');
+    await sees('9 remaining matches will be void');
+    await sees('Bay play as Bay Cove from now on');
+    await checkPage(page, 'discipline-merger-phone', { whole: true });
+    await submit({});
+    await sees('Cove merged with Bay.');
+    const { fixtures, rules } = await list();
+    assert.deepEqual([rules.withdrawn[0].team, fixtures.filter(x => x.state === 'VOID').length], ['cove', 9]);
+    await eventually(async () => (await list()).teams.some(x => x.name === 'Bay Cove'), 'the new name');
+    for (const address of ['table', 'team/bay']) {
+      await open(address);
+      const match = page.locator('main li', { hasText: 'Does not count' });
+      assert.match(await match.innerText(), /(?<!Bay )Cove/u, address);
+    }
+  });
+
+  test('History undoes a result in another division, and refuses an undo that is out of date', async () => {
+    await record('mill.2', 'glen', 'holt', { home: 4, away: 0 });
+    const { number, date } = await matchOf('mill.2', 'isle', 'kirk');
+    const path = `${seasonOf('mill.2')}/fixtures/${number}`;
+    await league.send('PATCH', path, { postponed: true, reason: 'Waterlogged' });
+    await open('history');
+    const spoken = new Date(date).toLocaleDateString('en-GB', { day: 'numeric', month: 'long', timeZone: 'UTC' });
+    await sees(`Isle v Kirk was postponed from ${spoken}`);
+    await sees('Cove merged with Bay');
+    await checkPage(page, 'history-phone');
+    await page.selectOption('main [name=division]', { label: 'Division One' });
+    await entry('Cove merged with Bay').waitFor({ state: 'detached' });
+    await undo('Glen v Holt finished 4–0');
+    await entry('Glen v Holt finished 4–0').getByText('Undone').waitFor();
+    assert.equal((await matchOf('mill.2', 'glen', 'holt')).score, undefined);
+
+    // Somebody else rearranges the match just before the undo arrives.
+    await page.route('**/restorations', async route => {
+      await league.send('PATCH', path, { date: '2025-05-04' });
+      await route.continue();
+    });
+    await undo('Isle v Kirk was postponed');
+    await sees('Isle v Kirk has changed since you saw it.');
+    assert.equal((await matchOf('mill.2', 'isle', 'kirk')).date, '2025-05-04');
   });
 
   test('correcting a score to a walkover asks whether it was played, and removing it names the fine', async () => {

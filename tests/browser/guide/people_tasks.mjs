@@ -121,6 +121,10 @@ test('an expulsion and a merger are previewed', async () => {
   await read(page, 'Expel team');
   await press(page, 'Cancel', 'Merge clubs or teams');
   await fill(page, { 'Club or team that is absorbed': 'Abbey Vale', 'Club or team that continues': { index: 1 } });
+  await read(page, 'What will happen', 'Merge clubs');
+  // The club has a team of the same name, which is further down the list.
+  const value = await page.locator('[name=leaving] option[value$="/abbey-vale"]').getAttribute('value');
+  await fill(page, { 'Club or team that is absorbed': { value }, 'Club or team that continues': { index: 1 } });
   await read(page, 'What will happen', 'Merge teams');
 });
 
