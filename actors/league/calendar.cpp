@@ -55,4 +55,24 @@ std::string day_of(int64_t time_ms) {
     std::chrono::sys_time<std::chrono::milliseconds>{std::chrono::milliseconds{time_ms}})});
 }
 
+std::optional<uint32_t> minutes_after_midnight(const std::string& time) {
+  constexpr uint32_t hour = 60;
+  const auto colon = time.find(':');
+  uint32_t hours = 0;
+  uint32_t minutes = 0;
+  if (colon == std::string::npos
+      || std::from_chars(time.data(), time.data() + colon, hours).ec != std::errc{}
+      || std::from_chars(time.data() + colon + 1, time.data() + time.size(), minutes).ec
+           != std::errc{})
+    return std::nullopt;
+  return hours * hour + minutes;
+}
+
+std::string date_after_days(const std::string& date, int days) {
+  const auto day = parse_date(date);
+  return day ? to_text(
+           std::chrono::year_month_day{std::chrono::sys_days{*day} + std::chrono::days{days}})
+             : std::string{};
+}
+
 } // namespace touchline::actors

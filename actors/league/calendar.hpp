@@ -24,4 +24,10 @@ std::string to_text(std::chrono::year_month_day date);
 /// The day of a time in milliseconds since 1970, in UTC.
 std::string day_of(int64_t time_ms);
 
+/// Minutes after midnight of a kick-off time; nothing when the match has none.
+std::optional<uint32_t> minutes_after_midnight(const std::string& time);
+
+/// The date some days later, or earlier if `days` is negative. Empty if `date` is not a date.
+std::string date_after_days(const std::string& date, int days);
+
 } // namespace touchline::actors

@@ -41,10 +41,4 @@ std::optional<phrase> check_closure(DateRange closure) {
   return check_closure_times(times, closure.start(), closure.end());
 }
 
-std::optional<phrase> check_whole_dates(const DateRange& range) {
-  if (!range.has_times())
-    return std::nullopt;
-  return "Only a closure of a ground or pitch can have `times`. Remove that field.";
-}
-
 } // namespace touchline::actors

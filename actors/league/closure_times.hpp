@@ -17,7 +17,4 @@ std::optional<phrase> check_closure_times(const ClosureTimes& times, const std::
 /// What is wrong with a closure's dates, weekdays, time or reason, if anything.
 std::optional<phrase> check_closure(DateRange closure);
 
-/// Refuses weekdays and a time in a range of dates that is not a closure.
-std::optional<phrase> check_whole_dates(const DateRange& range);
-
 } // namespace touchline::actors

@@ -1,7 +1,6 @@
 #include "actors/league/league_values.hpp"
 
 #include "actors/league/calendar.hpp"
-#include "actors/league/closure_times.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "league/names/team_names.hpp"
 #include "messages/league/field_names.hpp"
@@ -29,6 +28,12 @@ std::optional<phrase> check_team_ids(const text_list& ids) {
                     {{"team", excerpt(id)}});
   }
   return std::nullopt;
+}
+
+std::optional<phrase> check_whole_dates(const DateRange& range) {
+  if (!range.has_times())
+    return std::nullopt;
+  return "Only a closure of a ground or pitch can have `times`. Remove that field.";
 }
 
 std::optional<phrase> check_date_range(const DateRange& range) {

@@ -19,6 +19,9 @@ inline constexpr int max_listed_team_ids = 256;
 /// What is wrong with a list of team ids ("KEY" or "OLD/KEY"), if anything.
 std::optional<phrase> check_team_ids(const text_list& ids);
 
+/// Refuses weekdays and a time in a range of dates that is not a closure.
+std::optional<phrase> check_whole_dates(const DateRange& range);
+
 /// What is wrong with a range of dates, if anything.
 std::optional<phrase> check_date_range(const DateRange& range);
 

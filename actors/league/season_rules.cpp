@@ -1,7 +1,7 @@
 #include "actors/league/season_rules.hpp"
 
 #include "actors/league/calendar.hpp"
-#include "actors/league/closure_times.hpp"
+#include "actors/league/league_values.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "league/files/season_match.hpp"
 #include "league/rules/fixture_list.hpp"

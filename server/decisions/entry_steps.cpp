@@ -1,4 +1,5 @@
 // What a team decision does to approved entries and their waiting lists.
+#include "actors/league/entries/entry_places.hpp"
 #include "actors/league/entries/entry_register.hpp"
 #include "actors/league/team_manager/entered_cups.hpp"
 #include "server/decisions/decision_draft.hpp"

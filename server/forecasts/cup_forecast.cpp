@@ -1,7 +1,6 @@
 #include "server/forecasts/cup_forecast.hpp"
 
 #include "actors/league/cups/cup_model.hpp"
-#include "actors/league/cups/cup_places.hpp"
 #include "actors/league/cups/cup_schedule.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/forecast/cup_outlook.hpp"

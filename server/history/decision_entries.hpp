@@ -1,11 +1,9 @@
 // The history entries of team decisions. Their steps in the seasons are not listed again.
 #pragma once
 
-#include "server/history/history_log.hpp"
+#include "server/history/history_entry.hpp"
 
 namespace touchline::server {
-
-void include_decision_history(history_log& log, const std::string& tenant);
 
 /// Whether a record is a step of a team decision or its undo.
 bool is_decision_step(const Cause& cause);

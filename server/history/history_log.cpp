@@ -1,8 +1,6 @@
 #include "server/history/history_log.hpp"
 
 #include "nodes/records/stream_ends.hpp"
-#include "server/history/decision_entries.hpp"
-#include "server/history/money_entries.hpp"
 
 #include <algorithm>
 
@@ -164,7 +162,8 @@ storage::result<history_page> history_reader::read(const history_query& query) {
   for (const auto& tenant : query.tenants) {
     include_tenant_history(log, tenant);
     include_decision_history(log, tenant);
-    include_money_history(log, tenant);
+    if (query.with_money)
+      include_money_history(log, tenant);
   }
   for (const auto& division : query.desks_of)
     include_desk_history(log, division);

@@ -133,6 +133,8 @@ std::string holder_name_of(history_log& log, const std::string& account,
 
 /// These add sources to the log.
 void include_tenant_history(history_log& log, const std::string& tenant);
+void include_decision_history(history_log& log, const std::string& tenant);
+void include_money_history(history_log& log, const std::string& tenant);
 void include_desk_history(history_log& log, const std::string& division);
 void include_season_history(history_log& log, const std::string& division);
 void include_structure_history(history_log& log);

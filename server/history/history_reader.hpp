@@ -27,8 +27,10 @@ struct history_query {
   std::vector<std::string> seasons_of = {};
   /// Divisions whose suspensions and rules for clubs are read.
   std::vector<std::string> desks_of = {};
-  /// Tenants whose teams, players, money, accounts and public pages are read, over all seasons.
+  /// Tenants whose teams, players, fines, accounts and public pages are read, over all seasons.
   std::vector<std::string> tenants = {};
+  /// Also reads these tenants' fees, payments, credit notes and closed years.
+  bool with_money = false;
   /// The league whose settings, clubs, grounds and calendar are read; empty for none.
   std::string pyramid = {};
   /// Only entries with a smaller id; empty for the newest.

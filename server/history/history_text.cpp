@@ -491,7 +491,7 @@ void add_fact_details(const history_fact& fact, HistoryEntry& out) {
   if (fact.kind == HistoryEntry::RULES_CHANGED || fact.kind == HistoryEntry::CUP_CHANGED
       || fact.kind == HistoryEntry::CUP_ROUND_CHANGED
       || (fact.kind >= HistoryEntry::TEAM && fact.kind != HistoryEntry::SUSPENSION
-          && !is_about_notice(fact) && !is_about_people(fact) && !is_about_money(fact)))
+          && !is_about_notice(fact) && !is_about_people(fact) && !is_money_kind(fact.kind)))
     for (const auto& line : field_changes(fact))
       add_detail(line, out);
   add_division_changes(history_as<League>(fact.before), history_as<League>(fact.after), out);

@@ -6,6 +6,7 @@
 #include "messages/runtime/text.hpp"
 #include "server/history/history_log.hpp"
 #include "server/history/history_text.hpp"
+#include "server/history/money_entries.hpp"
 #include "server/history/undo_log.hpp"
 #include "server/shared/reads/known_seasons.hpp"
 #include "touchline/entity.hpp"
@@ -68,6 +69,8 @@ tl::expected<LeagueHistory, refusal> read_league_history(history_reader& reader,
     return tl::unexpected{kinds.error()};
   history_query query{.season = request.season(),
                       .tenants = {league.pyramid()},
+                      .with_money
+                      = request.with_money() || std::ranges::any_of(*kinds, is_money_kind),
                       .pyramid = league.pyramid(),
                       .before = request.after().empty() ? request.before() : request.after(),
                       .limit = request.limit() > 0 ? request.limit() : usual_league_history_entries,

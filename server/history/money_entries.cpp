@@ -195,8 +195,8 @@ void include_money_history(history_log& log, const std::string& tenant) {
   log.include<treasury_stream>("treasury/" + tenant);
 }
 
-bool is_about_money(const history_fact& fact) {
-  return fact.kind >= HistoryEntry::FEE && fact.kind <= HistoryEntry::FINANCIAL_YEAR_CLOSED;
+bool is_money_kind(HistoryEntry::Kind kind) {
+  return kind >= HistoryEntry::FEE && kind <= HistoryEntry::FINANCIAL_YEAR_CLOSED;
 }
 
 phrase money_sentence(const history_fact& fact) {

@@ -65,9 +65,8 @@ bool has_fact(const history_entry& entry, HistoryEntry::Kind kind) {
 }
 
 bool is_undo_message(uint32_t number) {
-  return number
-           == number_of<
-             SeasonRestore> || number == number_of<DecisionUndo> || number == number_of<TeamReinstate>;
+  return (number == number_of<SeasonRestore>) || (number == number_of<DecisionUndo>)
+         || (number == number_of<TeamReinstate>);
 }
 
 bool is_cancellation(HistoryEntry::Kind kind) {

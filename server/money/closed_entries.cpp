@@ -1,7 +1,6 @@
 #include "server/money/closed_entries.hpp"
 
 #include "actors/league/treasury/treasury_state.hpp"
-#include "nodes/records/stream_follower.hpp"
 #include "server/shared/reads/stream_folds.hpp"
 
 #include <cstdint>

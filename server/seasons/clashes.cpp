@@ -12,7 +12,6 @@
 #include "server/shared/formats/schedule_phrases.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <functional>
 #include <map>
 #include <optional>
@@ -46,7 +45,7 @@ std::optional<uint32_t> festival_minutes(const FixtureList& list) {
   std::map<day_of, std::set<uint32_t>> teams;
   std::map<day_of, std::set<uint32_t>> pitches;
   for (const auto& x : list.fixtures())
-    if (const auto start = minutes_after_midnight(x.time()); start && takes_place(x)) {
+    if (const auto start = actors::minutes_after_midnight(x.time()); start && takes_place(x)) {
       teams[{x.home(), x.date()}].insert(*start);
       teams[{x.away(), x.date()}].insert(*start);
       if (!x.ground().empty() || !x.pitch().empty())
@@ -147,8 +146,8 @@ public:
       for (const auto& x : division.list().fixtures())
         if (takes_place(x))
           by_date_[x.date()].push_back({&division, &x, ground_of(season, division, x),
-                                        minutes_after_midnight(x.time()), minutes, tournament,
-                                        tournament != nullptr || festival});
+                                        actors::minutes_after_midnight(x.time()), minutes,
+                                        tournament, tournament != nullptr || festival});
       for (const auto& x : division.referees())
         if (!x.account().empty() && x.state() != REFUSED)
           referees_[{&division, x.number()}] = &x;
@@ -405,19 +404,6 @@ const Ground* ground_with_name(const ground_list& all, const std::string& name) 
 }
 
 } // namespace
-
-std::optional<uint32_t> minutes_after_midnight(const std::string& time) {
-  constexpr uint32_t hour = 60;
-  const auto colon = time.find(':');
-  uint32_t hours = 0;
-  uint32_t minutes = 0;
-  if (colon == std::string::npos
-      || std::from_chars(time.data(), time.data() + colon, hours).ec != std::errc{}
-      || std::from_chars(time.data() + colon + 1, time.data() + time.size(), minutes).ec
-           != std::errc{})
-    return std::nullopt;
-  return hours * hour + minutes;
-}
 
 bool takes_place(const Fixture& x) {
   return !x.date().empty() && (x.has_score() ? x.score().award() == BY_GOALS : is_scheduled(x));

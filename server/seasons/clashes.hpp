@@ -10,9 +10,6 @@
 
 namespace touchline::server {
 
-/// Minutes after midnight of a kick-off time; nothing when the match has none.
-std::optional<uint32_t> minutes_after_midnight(const std::string& time);
-
 /// Whether a match needs its teams, a pitch and its referee on its date.
 bool takes_place(const Fixture& x);
 

@@ -3,7 +3,6 @@
 #include "actors/league/calendar.hpp"
 #include "actors/league/ground_manager/ground_manager.hpp"
 #include "messages/league/pyramid.hpp"
-#include "server/seasons/clashes.hpp"
 
 #include <algorithm>
 
@@ -13,7 +12,7 @@ namespace {
 
 scheduling::closure closure_of(scheduling::date_range dates, const ClosureTimes& times) {
   scheduling::closure out{dates};
-  out.from = minutes_after_midnight(times.from_time()).value_or(0);
+  out.from = actors::minutes_after_midnight(times.from_time()).value_or(0);
   if (!times.weekdays().empty())
     out.weekdays.reset();
   for (const auto weekday : times.weekdays())

@@ -39,7 +39,7 @@ export class HistoryPage extends Component {
 
   list(names) {
     const { league, count } = this.state;
-    const pages = readHistory(this.props.where, { league }, count);
+    const pages = readHistory(this.props.where, { league, with_money: 'true' }, count);
     const entries = pages.flatMap(x => x.data?.entries ?? []);
     const last = pages.at(-1);
     return div(

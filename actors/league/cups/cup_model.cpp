@@ -1,6 +1,5 @@
 #include "actors/league/cups/cup_model.hpp"
 
-#include "actors/league/cups/cup_places.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/cups/playing.hpp"
 #include "messages/league/matches/match_rules.hpp"
@@ -39,6 +38,17 @@ std::vector<cups::draw_entry> to_draw_entries(
 }
 
 } // namespace
+
+uint32_t entrants_in(const CupFormat& format) {
+  uint32_t count = 0;
+  for (const auto& round : format.rounds())
+    count += static_cast<uint32_t>(round.entrants_size());
+  return count;
+}
+
+size_t free_places_of(const CupFormat& format) {
+  return format.places() - std::min(format.places(), entrants_in(format));
+}
 
 cups::team cup_model::team_of(std::string_view key) const {
   const auto found = std::ranges::find(keys, key);

@@ -57,6 +57,12 @@ cup_model model_of_play_offs(std::vector<std::string> qualifiers,
 /// The same from a fixture list, which shows the qualifiers in the first round's matches.
 cup_model model_of_play_offs(const FixtureList& list);
 
+/// The teams that enter in any of a format's rounds.
+uint32_t entrants_in(const CupFormat& format);
+
+/// The places of a format that none of its rounds' entrants has taken.
+size_t free_places_of(const CupFormat& format);
+
 /// A format's rounds as they are given, before `cups::plan_rounds`. Unknown teams are left out.
 cups::cup_format to_cup_format(const CupFormat& format, const cup_model& teams);
 

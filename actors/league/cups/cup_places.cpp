@@ -1,5 +1,6 @@
 #include "actors/league/cups/cup_places.hpp"
 
+#include "actors/league/cups/cup_model.hpp"
 #include "actors/league/season_rules.hpp"
 
 #include <algorithm>
@@ -7,13 +8,6 @@
 namespace touchline::actors {
 
 namespace {
-
-uint32_t entrants_in(const CupFormat& format) {
-  uint32_t count = 0;
-  for (const auto& round : format.rounds())
-    count += static_cast<uint32_t>(round.entrants_size());
-  return count;
-}
 
 /// Halving the groups keeps a bracket free of byes. A group should have three teams, and one more
 /// than qualify from it, unless the secretary planned smaller ones.
@@ -34,10 +28,6 @@ void fit_groups(CupRound& round, uint32_t planned_teams) {
 }
 
 } // namespace
-
-size_t free_places_of(const CupFormat& format) {
-  return format.places() - std::min(format.places(), entrants_in(format));
-}
 
 team_refs teams_after_update(const CupFormat& format, const team_refs& listed,
                              const CupUpdate& update) {

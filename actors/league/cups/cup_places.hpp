@@ -7,9 +7,6 @@
 
 namespace touchline::actors {
 
-/// The places of a format that none of its rounds' entrants has taken.
-size_t free_places_of(const CupFormat& format);
-
 /// The cup's teams, best seed first, without `remove_teams` and with `add_teams`. `listed` are all
 /// that have ever entered. A team that is put back returns to its position among them.
 google::protobuf::RepeatedPtrField<TeamRef> teams_after_update(

@@ -1,6 +1,5 @@
 #include "actors/league/cups/cup_view.hpp"
 
-#include "actors/league/cups/cup_places.hpp"
 #include "actors/league/match_values.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/cups/places.hpp"

@@ -13,6 +13,11 @@ bool is_running_decision(const TeamDecisionRecord& x) {
   return x.stage() != TeamDecisionRecord::IN_FORCE;
 }
 
+refusal still_running() {
+  return {CONFLICT, phrase("decision.busy", "Another decision is still being carried out. "
+                                            "Try again in a few seconds.")};
+}
+
 std::optional<refusal> check_room_for_run(const DecisionRegisterState& all,
                                           const DecisionPlan& plan) {
   const auto is_in_the_way = [&plan](const TeamDecisionRecord& x) {
@@ -21,8 +26,7 @@ std::optional<refusal> check_room_for_run(const DecisionRegisterState& all,
   if (std::ranges::count_if(all.decisions(), is_running_decision) < max_running_team_decisions
       && std::ranges::none_of(all.decisions(), is_in_the_way))
     return std::nullopt;
-  return refusal{CONFLICT, phrase("decision.busy", "Another decision is still being carried out. "
-                                                   "Try again in a few seconds.")};
+  return still_running();
 }
 
 decision<DecisionRegisterEvent> start_decision_run(const DecisionRegisterState& all,
@@ -103,12 +107,9 @@ decided<DecisionRegisterEvent> decision_register::decide(const state& all,
   for (auto wrong : {check_decision_plan(message.pyramid(), plan), check_room_for_run(all, plan)})
     if (wrong)
       return tl::unexpected{std::move(*wrong)};
-  const auto repeats = [&plan](const TeamDecisionRecord& x) {
-    return x.plan().SerializeAsString() == plan.SerializeAsString();
-  };
   // A team can enter again, and have that entry cancelled in the same way.
   if (plan.kind() != DecisionPlan::ENTRY_CANCELLED && !all.decisions().empty()
-      && repeats(*all.decisions().rbegin()))
+      && all.decisions().rbegin()->plan().SerializeAsString() == plan.SerializeAsString())
     return refuse(CONFLICT,
                   phrase("decision.already-made", "This decision has already been made."));
   TeamDecisionRun run;
@@ -137,7 +138,7 @@ decided<DecisionRegisterEvent> decision_register::decide(const state& all,
     if (wrong)
       return tl::unexpected{std::move(*wrong)};
   if (is_running_decision(*at))
-    return refuse(CONFLICT, "The decision is still being carried out or undone.");
+    return tl::unexpected{still_running()};
   const auto registers
     = [](const DecisionStep& x) { return x.has_registration() || x.has_cup_place(); };
   if (message.team() != at->plan().team() && std::ranges::any_of(at->undo(), registers))

@@ -1,11 +1,23 @@
 #include "actors/league/entries/entry_places.hpp"
 
-#include "actors/league/entries/entry_register.hpp"
 #include "actors/league/entries/entry_rules.hpp"
 
 #include <algorithm>
 
 namespace touchline::actors {
+
+EntryForm counted_form(const EntryRegisterState& all, EntryForm form) {
+  form.set_time_zone(all.time_zone());
+  for (const auto& place : all.places()) {
+    if (place.form() != form.form() || place.cancelled())
+      continue;
+    if (place.waiting())
+      form.set_waiting(form.waiting() + 1);
+    else
+      form.set_taken(form.taken() + 1);
+  }
+  return form;
+}
 
 tl::expected<EntryForm, refusal> find_entry_form(const EntryRegisterState& all, uint32_t number,
                                                  const header& head) {
@@ -15,23 +27,6 @@ tl::expected<EntryForm, refusal> find_entry_form(const EntryRegisterState& all, 
   auto form = counted_form(all, *at);
   form.set_open(is_form_open(form, head.time_ms));
   return form;
-}
-
-void fill_free_places(EntryRegisterState all, uint32_t number, const header& head,
-                      decision<EntryRegisterEvent>& result) {
-  for (const auto& change : result.events)
-    entry_register::apply(all, change);
-  const auto form = find_entry_form(all, number, head).value_or(EntryForm{});
-  auto taken = form.taken();
-  for (const auto& place : all.places()) {
-    if (place.form() != number || !place.waiting() || taken >= form.terms().capacity())
-      continue;
-    ++taken;
-    auto& promoted = *result.events.emplace_back().mutable_placed() = place;
-    promoted.clear_waiting();
-    promoted.set_replacement(has_cancelled_entry(all, number));
-    result.send(place_change(head.key(), place, EntryPromote::PROMOTED));
-  }
 }
 
 bool has_cancelled_entry(const EntryRegisterState& all, uint32_t form) {

@@ -7,14 +7,12 @@
 
 namespace touchline::actors {
 
-/// A form with its numbers of applications, and whether it is open at the time of `head`.
+/// A stored form with its time zone and its numbers of applications.
+EntryForm counted_form(const EntryRegisterState& all, EntryForm form);
+
+/// The same for a form with a number, and whether it is open at the time of `head`.
 tl::expected<EntryForm, refusal> find_entry_form(const EntryRegisterState& all, uint32_t number,
                                                  const header& head);
-
-/// Gives the places that a decision frees to the applications that have waited longest. `all` is
-/// the state before the decision.
-void fill_free_places(EntryRegisterState all, uint32_t number, const header& head,
-                      decision<EntryRegisterEvent>& result);
 
 /// Whether a place that a form gives out now may be that of a cancelled entry.
 bool has_cancelled_entry(const EntryRegisterState& all, uint32_t form);

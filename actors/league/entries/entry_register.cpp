@@ -64,17 +64,21 @@ void drop_register_items(List& list, Test is_gone) {
 
 } // namespace
 
-EntryForm counted_form(const EntryRegisterState& all, EntryForm form) {
-  form.set_time_zone(all.time_zone());
+void fill_free_places(EntryRegisterState all, uint32_t number, const header& head,
+                      decision<EntryRegisterEvent>& result) {
+  for (const auto& change : result.events)
+    entry_register::apply(all, change);
+  const auto form = find_entry_form(all, number, head).value_or(EntryForm{});
+  auto taken = form.taken();
   for (const auto& place : all.places()) {
-    if (place.form() != form.form() || place.cancelled())
+    if (place.form() != number || !place.waiting() || taken >= form.terms().capacity())
       continue;
-    if (place.waiting())
-      form.set_waiting(form.waiting() + 1);
-    else
-      form.set_taken(form.taken() + 1);
+    ++taken;
+    auto& promoted = *result.events.emplace_back().mutable_placed() = place;
+    promoted.clear_waiting();
+    promoted.set_replacement(has_cancelled_entry(all, number));
+    result.send(place_change(head.key(), place, EntryPromote::PROMOTED));
   }
-  return form;
 }
 
 decided<EntryRegisterEvent> entry_register::decide(const state& all, const EntryFormSave& save,

@@ -13,8 +13,10 @@
 
 namespace touchline::actors {
 
-/// A stored form with its time zone and its numbers of applications.
-EntryForm counted_form(const EntryRegisterState& all, EntryForm form);
+/// Gives the places that a decision frees to the applications that have waited longest. `all` is
+/// the state before the decision.
+void fill_free_places(EntryRegisterState all, uint32_t number, const header& head,
+                      decision<EntryRegisterEvent>& result);
 
 /// Refuses if a form has no place that a cancelled entry could take back.
 std::optional<refusal> check_reinstatement(const EntryRegisterState& all, uint32_t number);

@@ -5,10 +5,10 @@
 #include "actors/league/league_values.hpp"
 #include "actors/league/local_date.hpp"
 #include "actors/league/team_manager/team_limits.hpp"
-#include "actors/league/treasury/closed_years.hpp"
 #include "actors/league/treasury/club_accounts.hpp"
-#include "actors/league/treasury/document_headings.hpp"
+#include "actors/league/treasury/heading_requests.hpp"
 #include "actors/league/treasury/treasury_limits.hpp"
+#include "actors/league/treasury/year_ends.hpp"
 #include "messages/league/pyramid.hpp"
 
 #include <algorithm>

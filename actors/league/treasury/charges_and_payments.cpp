@@ -2,8 +2,8 @@
 
 #include "actors/league/league_values.hpp"
 #include "actors/league/treasury/closed_years.hpp"
-#include "actors/league/treasury/corrections.hpp"
 #include "actors/league/treasury/money_checks.hpp"
+#include "actors/league/treasury/named_entries.hpp"
 #include "actors/league/treasury/write_offs.hpp"
 #include "league/files/formats/currency.hpp"
 

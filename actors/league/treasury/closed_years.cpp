@@ -1,29 +1,20 @@
 #include "actors/league/treasury/closed_years.hpp"
 
 #include "actors/league/calendar.hpp"
-#include "actors/league/team_manager/team_limits.hpp"
 #include "actors/league/treasury/club_accounts.hpp"
+#include "actors/league/treasury/heading_requests.hpp"
 #include "actors/league/treasury/treasury_limits.hpp"
+#include "actors/league/treasury/year_ends.hpp"
 
 #include <algorithm>
-#include <chrono>
-#include <cstdlib>
 #include <map>
 #include <ranges>
 #include <set>
-#include <tuple>
 #include <vector>
 
 namespace touchline::actors {
 
 namespace {
-
-std::string date_after_days(const std::string& date, int days) {
-  const auto day = parse_date(date);
-  return day ? to_text(
-           std::chrono::year_month_day{std::chrono::sys_days{*day} + std::chrono::days{days}})
-             : std::string{};
-}
 
 std::string date_years_before(const std::string& date, int years) {
   constexpr int days_in_leap_year = 366;
@@ -34,13 +25,6 @@ refusal closed_up_to(const std::string& date) {
   return {CONFLICT, phrase("money.closed-date",
                            "The accounts are closed up to {date, date}. Enter a later date.",
                            {{"date", date}})};
-}
-
-template <class Item, class Predicate>
-void erase_items(google::protobuf::RepeatedPtrField<Item>& all, Predicate is_erased) {
-  const auto end = std::stable_partition(all.pointer_begin(), all.pointer_end(),
-                                         [&](const Item* x) { return !is_erased(*x); });
-  all.erase(all.begin() + (end - all.pointer_begin()), all.end());
 }
 
 /// Entries that refer to each other, such as an invoice and its credit note. They leave together.
@@ -89,8 +73,7 @@ struct entry_family {
 /// and a team can leave its club.
 std::set<uint32_t> unpaid_entries(const Treasury& records, const LeagueTeamList& directory,
                                   const std::string& date) {
-  auto at_year_end = records;
-  erase_items(*at_year_end.mutable_entries(), [&date](const auto& x) { return x.date() > date; });
+  const auto at_year_end = records_until(records, date);
   std::set<uint32_t> out;
   const auto add = [&out](const Treasury& from, const LeagueTeamList& teams) {
     const club_accounts accounts{from, teams};
@@ -135,8 +118,7 @@ std::vector<uint32_t> entries_to_keep(const Treasury& records, const LeagueTeamL
   for (const auto& x : records.entries()) {
     auto& family = families[related.first_of(x.entry())];
     family.entries.push_back(&x);
-    family.is_open |= x.date() > closing.date() || unpaid.contains(x.entry())
-                      || (!x.has_heading() && !x.document().empty());
+    family.is_open |= x.date() > closing.date() || unpaid.contains(x.entry()) || lacks_heading(x);
     family.has_changed_fine |= x.date() > closing.forgets_until() && changes_a_fine(x, written_off);
     family.has_recent_fee
       |= x.kind() == MoneyEntry::FEE && is_invoice(x) && is_in_force(x) && x.date() > year_before;
@@ -162,66 +144,7 @@ std::vector<uint32_t> entries_to_keep(const Treasury& records, const LeagueTeamL
   return kept;
 }
 
-void bring_forward(Treasury& records, const YearClosing& closing) {
-  const std::set<uint32_t> kept{closing.kept().begin(), closing.kept().end()};
-  const auto leaves
-    = [&](const MoneyEntry& x) { return x.date() <= closing.date() && !kept.contains(x.entry()); };
-  std::map<std::tuple<std::string, MoneyEntry::Kind, std::string>, BroughtForward*> sums;
-  for (auto& x : *records.mutable_brought_forward())
-    sums[{x.team(), x.kind(), x.currency()}] = &x;
-  std::map<std::string, ClosedBankLines> lines;
-  for (const auto& entry : records.entries() | std::views::filter(leaves))
-    for (const auto& part : entry.parts()) {
-      auto*& sum = sums[{part.team(), entry.kind(), entry.currency()}];
-      if (!sum) {
-        sum = records.add_brought_forward();
-        sum->set_team(part.team());
-        sum->set_kind(entry.kind());
-        sum->set_currency(entry.currency());
-      }
-      sum->set_amount(sum->amount() + part.amount());
-      if (&part == &entry.parts(0) && !entry.bank_line().empty() && is_in_force(entry)
-          && entry.date() > closing.forgets_until())
-        lines[part.team()].add_bank_lines(entry.bank_line());
-    }
-  erase_items(*records.mutable_entries(), leaves);
-  erase_items(*records.mutable_closed_bank_lines(),
-              [&closing](const auto& x) { return x.date() <= closing.forgets_until(); });
-  for (auto& [team, closed] : lines) {
-    closed.set_team(team);
-    closed.set_date(closing.date());
-    *records.add_closed_bank_lines() = std::move(closed);
-  }
-}
-
-void recount_treasury(TreasuryState& state) {
-  const auto& records = state.records();
-  uint64_t bytes = 0;
-  uint64_t turnover = 0;
-  const auto count = [&bytes](const auto& all) {
-    for (const auto& x : all)
-      bytes += x.ByteSizeLong();
-  };
-  count(records.entries());
-  count(records.letterheads());
-  count(records.closed_bank_lines());
-  count(state.withdrawn());
-  const auto add = [&turnover](int64_t amount) {
-    turnover = std::min<uint64_t>(turnover, max_balance) + static_cast<uint64_t>(std::abs(amount));
-  };
-  for (const auto& x : records.brought_forward())
-    add(x.amount());
-  for (const auto& x : records.entries())
-    add(entry_amount(x));
-  state.set_entry_bytes(bytes);
-  state.set_turnover(turnover);
-}
-
 } // namespace
-
-std::string first_open_date(const Treasury& records) {
-  return date_after_days(closed_until(records), 1);
-}
 
 std::optional<refusal> check_open_date(const std::string& date, bool has_bank_line,
                                        const bookkeeper& books) {
@@ -250,28 +173,6 @@ tl::expected<ClosedYear, refusal> close_year(const MoneyClose& request,
   reply.set_date(request.date());
   reply.set_archived(static_cast<uint32_t>(before - books.records().entries_size()));
   return reply;
-}
-
-void apply_year_closing(TreasuryState& state, const YearClosing& closing) {
-  auto& records = *state.mutable_records();
-  records.add_closed_years(closing.date());
-  bring_forward(records, closing);
-  erase_items(*records.mutable_proposed(), [&closing](const ProposedFine& x) {
-    return x.dismissed() && x.fine() <= closing.forgets_proposals();
-  });
-  erase_items(*state.mutable_withdrawn(), [&](const WithdrawnFine& x) {
-    return x.has_proposal() ? x.proposal().fine() <= closing.forgets_proposals()
-                            : find_entry(records, x.entry()) == nullptr;
-  });
-  // The latest letterhead stays, because the next one's number follows from it.
-  std::set<uint32_t> used;
-  if (!records.letterheads().empty())
-    used.insert(records.letterheads().rbegin()->letterhead());
-  for (const auto& x : records.entries())
-    used.insert(x.heading().letterhead());
-  erase_items(*records.mutable_letterheads(),
-              [&used](const Letterhead& x) { return !used.contains(x.letterhead()); });
-  recount_treasury(state);
 }
 
 } // namespace touchline::actors

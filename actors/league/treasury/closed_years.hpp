@@ -10,9 +10,6 @@
 
 namespace touchline::actors {
 
-/// The date after the last closed year. Empty if none is closed.
-std::string first_open_date(const Treasury& records);
-
 /// Refuses a date in a closed year. Today is accepted, and so is the date of a bank line that the
 /// treasury would still recognise: both are booked on the first open date.
 std::optional<refusal> check_open_date(const std::string& date, bool has_bank_line,
@@ -21,8 +18,5 @@ std::optional<refusal> check_open_date(const std::string& date, bool has_bank_li
 /// Records the closing, with the entries that stay.
 tl::expected<ClosedYear, refusal> close_year(const MoneyClose& request,
                                              const LeagueTeamList& directory, bookkeeper& books);
-
-/// Replaces the entries that leave with their sums and their bank lines.
-void apply_year_closing(TreasuryState& state, const YearClosing& closing);
 
 } // namespace touchline::actors

@@ -1,7 +1,7 @@
-#include "actors/league/treasury/corrections.hpp"
-
+// The treasurer's corrections: credit notes, reversals and document numbers.
 #include "actors/league/treasury/club_accounts.hpp"
 #include "actors/league/treasury/money_checks.hpp"
+#include "actors/league/treasury/named_entries.hpp"
 #include "actors/league/treasury/treasury.hpp"
 #include "actors/league/treasury/treasury_limits.hpp"
 #include "actors/league/treasury/write_offs.hpp"
@@ -14,11 +14,6 @@
 namespace touchline::actors {
 
 namespace {
-
-refusal already_reversed(const MoneyEntry& entry) {
-  return {CONFLICT, phrase("money.already-reversed", "{document} has already been reversed.",
-                           {{"document", entry.document()}})};
-}
 
 tl::expected<int64_t, refusal> reduction_of(const ChargeReduce& request, const MoneyEntry& invoice,
                                             const bookkeeper& books) {
@@ -43,15 +38,6 @@ tl::expected<int64_t, refusal> reduction_of(const ChargeReduce& request, const M
   return request.amount().minor_units();
 }
 
-refusal missing_entry(uint32_t number, const bookkeeper& books) {
-  if (number > 0 && number <= last_entry_of(books.state()) && !find_entry(books.records(), number))
-    return {CONFLICT, phrase("money.closed-entry",
-                             "This entry belongs to a closed financial year. Record a new charge, "
-                             "payment or refund instead.")};
-  return {NOT_FOUND, phrase("money.unknown-entry", "The accounts have no entry {number}.",
-                            {{"number", number}})};
-}
-
 std::optional<refusal> reverse_named_entry(uint32_t number, const std::string& reason,
                                            bookkeeper& books) {
   const auto* entry = find_entry(books.records(), number);
@@ -73,30 +59,6 @@ std::optional<refusal> reverse_named_entry(uint32_t number, const std::string& r
 }
 
 } // namespace
-
-tl::expected<const MoneyEntry*, refusal> named_invoice(uint32_t number, const bookkeeper& books) {
-  const auto* entry = find_entry(books.records(), number);
-  if (!entry)
-    return tl::unexpected{missing_entry(number, books)};
-  if (!is_invoice(*entry))
-    return refuse(CONFLICT,
-                  phrase("money.not-an-invoice", "{document} is not an invoice for a fee or fine.",
-                         {{"document", entry->document()}}));
-  if (!is_in_force(*entry))
-    return tl::unexpected{already_reversed(*entry)};
-  return entry;
-}
-
-int64_t share_after_credit_notes(const MoneyEntry& invoice, const std::string& team,
-                                 const bookkeeper& books) {
-  const auto reduces = [&invoice](const MoneyEntry& x) {
-    return x.applies_to() == invoice.entry() && is_credit_note(x) && is_in_force(x);
-  };
-  auto share = team_share(invoice, team);
-  for (const auto* note : books.entries_after(invoice, reduces))
-    share += team_share(*note, team);
-  return share;
-}
 
 decided<TreasuryEvent> treasury::decide(const state& present, const ChargeReduce& message,
                                         const header& head) {

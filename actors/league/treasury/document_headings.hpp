@@ -1,5 +1,4 @@
-// Stores the names and the letterhead with each document, so that it never changes. The treasury
-// does not know the names when a fine arrives, so it reads them just afterwards (ADR 146).
+// Stores the names and the letterhead with each document, so that it never changes (ADR 146).
 #pragma once
 
 #include "actors/league/treasury/bookkeeper.hpp"
@@ -8,17 +7,6 @@
 #include <cstdint>
 
 namespace touchline::actors {
-
-/// The entries whose names are being read; null if there are none.
-const PendingHeadings* pending_headings(const TreasuryState& state);
-
-/// Makes a command wait while the league's name, teams and clubs are read.
-void read_directory_for(TreasuryCommand command, const header& head,
-                        decision<TreasuryEvent>& result);
-
-/// Starts to read the names for the documents from `first_entry` on that have no heading, if any.
-void request_headings(const Treasury& records, uint32_t first_entry, const header& head,
-                      decision<TreasuryEvent>& result);
 
 /// Adds the missing headings. The documents before `first_new_entry` were issued by an earlier
 /// release, without an address or a tax note.

@@ -5,6 +5,7 @@
 #include "actors/league/treasury/closed_years.hpp"
 #include "actors/league/treasury/club_accounts.hpp"
 #include "actors/league/treasury/document_headings.hpp"
+#include "actors/league/treasury/heading_requests.hpp"
 #include "actors/league/treasury/money_checks.hpp"
 #include "actors/league/treasury/payment_reminders.hpp"
 #include "actors/league/treasury/treasury_limits.hpp"

@@ -1,8 +1,8 @@
 #include "actors/league/treasury/treasury_state.hpp"
 
 #include "actors/league/team_manager/team_limits.hpp"
-#include "actors/league/treasury/closed_years.hpp"
 #include "actors/league/treasury/club_accounts.hpp"
+#include "actors/league/treasury/year_ends.hpp"
 #include "messages/runtime/event_checks.hpp"
 
 #include <algorithm>

@@ -39,8 +39,11 @@ void history_services::find_old_leagues() {
 void history_services::preload(std::vector<std::string> pyramids) {
   if (pyramids.empty() || history.cache().cached_bytes() > max_history_cache_bytes / 2)
     return;
-  history_query query{
-    .season = {}, .tenants = {pyramids.back()}, .pyramid = pyramids.back(), .limit = 1};
+  history_query query{.season = {},
+                      .tenants = {pyramids.back()},
+                      .with_money = true,
+                      .pyramid = pyramids.back(),
+                      .limit = 1};
   pyramids.pop_back();
   if (const auto keys = stored_competitions(access_, query.pyramid))
     query.seasons_of = *keys;

@@ -76,7 +76,7 @@ std::optional<scheduling::date> plan_date(std::string_view text) {
 }
 
 scheduling::kick_off plan_time(const std::string& text) {
-  return minutes_after_midnight(text);
+  return actors::minutes_after_midnight(text);
 }
 
 std::string kick_off_text(scheduling::kick_off time) {

@@ -1,6 +1,6 @@
 #include "server/shared/structure/entry_views.hpp"
 
-#include "actors/league/entries/entry_register.hpp"
+#include "actors/league/entries/entry_places.hpp"
 #include "actors/league/entries/entry_rules.hpp"
 #include "actors/league/entries/entry_workflow.hpp"
 #include "actors/league/entries/erased_applicant.hpp"

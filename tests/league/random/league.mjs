@@ -121,7 +121,7 @@ export class League {
   }
 
   async history(limit, kinds) {
-    const query = `limit=${limit}${kinds ? `&kinds=${kinds}` : ''}`;
+    const query = `limit=${limit}&${kinds ? `kinds=${kinds}` : 'with_money=true'}`;
     return (await this.client.must('GET', this.seasonPath(`/history?${query}`))).entries;
   }
 

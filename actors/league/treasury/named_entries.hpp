@@ -1,4 +1,4 @@
-// The treasurer's corrections: credit notes, reversals and document numbers.
+// Finds the entries that commands name by their numbers, or says why they cannot be used.
 #pragma once
 
 #include "actors/league/treasury/bookkeeper.hpp"
@@ -7,6 +7,12 @@
 #include <string>
 
 namespace touchline::actors {
+
+/// The refusal for an entry that is not in force any more.
+refusal already_reversed(const MoneyEntry& entry);
+
+/// The refusal for an entry that does not exist, or that has left with a closed year.
+refusal missing_entry(uint32_t number, const bookkeeper& books);
 
 /// The fee or fine in force that a command names, or why it cannot be used.
 tl::expected<const MoneyEntry*, refusal> named_invoice(uint32_t number, const bookkeeper& books);
