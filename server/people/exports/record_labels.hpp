@@ -30,7 +30,8 @@ inline constexpr auto record_topics = std::to_array<export_label>({
   {"LiveRecord LiveRemove MatchReport Reported ReportedScorers",
    field_name{"person.topic-report", "Match reports"}},
   {"Applicant", field_name{"person.topic-application", "Applications"}},
-  {"Club ClubUpdate InfoClubTeams", field_name{"person.topic-club", "Work as a club official"}},
+  {"Club ClubMove ClubUpdate InfoClubTeams OfficialChange OfficialReassign",
+   field_name{"person.topic-club", "Work as a club official"}},
   {"AccountActivate AccountCreate AccountDelete AccountDetails AccountInvite "
    "AccountAddFactor AccountConfirm AccountForgetMail AccountRemoveFactor AccountResetFactor "
    "AccountLosePassword AccountRights AccountSetMail AccountSetPassword AccountUnlock "
@@ -55,8 +56,7 @@ inline constexpr auto action_areas = std::to_array<export_label>({
    "stats-manager",
    field_name{"person.area-matches", "Matches and results"}},
   {"club-manager decision decisions entries entry people sponsor-manager team team-manager "
-   "transfer transfer-manager "
-   "treasury",
+   "transfer transfer-manager treasury",
    field_name{"person.area-teams", "Teams, players and money"}},
   {"audit email-index identity mail-manager",
    field_name{"person.area-accounts", "Accounts and emails"}},

@@ -20,8 +20,8 @@ const isOfServer = address => /^\/v1\/(alerts|cluster|flows|accounts$|first-acco
 async function views({ server }, who) {
   const replies = [...(await server.readEverything(who))].filter(([address]) => !isOfServer(address));
   const plain = text => text.replaceAll(server.base, '').replace(/DTSTAMP:\w+/g, '');
-  // The keys of a map come in any order.
-  const content = text => (text.startsWith('{') ? JSON.parse(text) : text);
+  // The keys of a map come in any order. A move puts the invoice numbers in doubt.
+  const content = text => (text.startsWith('{') ? { ...JSON.parse(text), numbers_in_doubt: undefined } : text);
   return Object.fromEntries(replies.map(([address, x]) => [address, [x.status, content(plain(x.text))]]));
 }
 
@@ -83,6 +83,8 @@ test('the new server shows what the old one showed', async () => {
     if (who) await target.server.signIn(who);
     assert.deepEqual(await views(target, who), await views(source, who), who);
   }
+  const isInDoubt = async x => (await x.server.must('op', 'GET', '/v1/pyramids/u12/money/status')).numbers_in_doubt;
+  assert.deepEqual([await isInDoubt(source), await isInDoubt(target)], [false, true]);
   assert.equal((await load(target.server, 'op', file)).status, 409);
 });
 

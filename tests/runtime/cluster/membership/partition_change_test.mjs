@@ -129,7 +129,9 @@ test('the records, the timers and the answers are the same, and sign-ins stay va
   assert.ok(old.data.positions.length > 10);
   // The time at which the one club's report becomes the result.
   assert.match(JSON.stringify(old.answers), /"enough_ms":"[1-9]/u);
-  assert.deepEqual(storedData(), old.data);
+  // Like every restore, it adds a record that asks the treasurer to check the invoice numbers.
+  const positions = old.data.positions.map(([address, x]) => [address, address === 'treasury/u12' ? x + 1 : x]);
+  assert.deepEqual(storedData(), { ...old.data, positions });
   assert.deepEqual(await answers(), old.answers);
   await server.signIn('u12/admin');
   cluster.operate('audit');
