@@ -7,6 +7,7 @@ import { codeOf } from '../../support/league/entry_league.mjs';
 import { last, next } from '../../support/league/finished_league.mjs';
 import { HostingSite } from '../../support/league/hosting_site.mjs';
 import { pounds } from '../../support/league/money_league.mjs';
+import { accountPath } from '../../support/league/privacy_league.mjs';
 
 /** Premier finished Ash, Bay, Cove, Dale, and Division One Kingsley, Ivybridge, Lyme, Moor. */
 const open = async t => DecidedLeague.create(await HostingSite.open(t), 'vale');
@@ -167,6 +168,18 @@ test("a cancelled entry's place goes to the waiting list, and its fee is reverse
   assert.deepEqual(await x.everything(last), replaced);
   await x.startNextSeason(await x.must('GET', `/seasons/${last}/rollover/choices`));
   assert.equal(await x.season.registered(), 'ash bay cove kingsley | dale ivybridge lyme moor pine');
+});
+
+test("the preview says that the own account of a team without fixtures is locked, whatever is chosen", async t => {
+  const x = await open(t);
+  await x.command('/v1/leagues/vale.2/teams', { name: 'Oak' });
+  await x.must('PATCH', accountPath('vale/oak'), { mail: 'oak@example.org' });
+  await x.addOfficial('vale/ben', ['oak']);
+  const preview = await x.preview({ kind: 'WITHDRAWS', team: 'oak', end_access: false });
+  says(preview, 'Oak can no longer sign in.', "vale/ben can still sign in, to see the team's statement and get reminders.");
+  await x.make(preview);
+  assert.ok((await x.must('GET', accountPath('vale/oak'))).suspended);
+  assert.ok(await x.canSignIn('vale/ben'));
 });
 
 test('neither an entry nor a remembered placement brings an absorbed team into the next season', async t => {
