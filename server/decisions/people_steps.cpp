@@ -38,27 +38,42 @@ OfficialChange& add_official_step(decision_draft& draft, const AccountDetails& o
   return step;
 }
 
+/// A team's own account is locked as soon as the team's registration ends.
+bool is_locked_with_team(const decision_draft& draft, const AccountDetails& official) {
+  const auto is_own = [&](const DecisionStep& x) {
+    return x.has_registration()
+           && official.account() == draft.pyramid() + '/' + x.registration().team();
+  };
+  return official.teams_size() == 1 && std::ranges::any_of(draft.reply.plan().steps(), is_own);
+}
+
 void plan_lost_access(decision_draft& draft, const std::vector<AccountDetails>& officials,
                       bool owes_money) {
   const auto ends = draft.asked.has_end_access() ? draft.asked.end_access() : !owes_money;
-  std::vector<std::string> names;
-  for (const auto& x : officials)
-    if (loses_last_team(draft, x)) {
-      names.push_back(x.name());
-      if (ends)
-        add_official_step(draft, x, OfficialChange::END_ACCESS);
+  std::vector<std::string> locked;
+  std::vector<std::string> staying;
+  for (const auto& x : officials) {
+    if (!loses_last_team(draft, x))
+      continue;
+    const auto has_choice = !is_locked_with_team(draft, x);
+    if (has_choice) {
+      draft.reply.set_asks_access(true);
+      draft.reply.set_end_access(ends);
     }
-  if (names.empty())
-    return;
-  draft.reply.set_asks_access(true);
-  draft.reply.set_end_access(ends);
-  draft.note(decision_note::PEOPLE,
-             ends ? phrase("decision.access-ends", "{names, list} can no longer sign in.",
-                           {{"names", names}})
-                  : phrase("decision.access-stays",
-                           "{names, list} can still sign in, to see the team's statement and get "
-                           "reminders.",
-                           {{"names", names}}));
+    if (has_choice && ends)
+      add_official_step(draft, x, OfficialChange::END_ACCESS);
+    (has_choice && !ends ? staying : locked).push_back(x.name());
+  }
+  if (!locked.empty())
+    draft.note(
+      decision_note::PEOPLE,
+      phrase("decision.access-ends", "{names, list} can no longer sign in.", {{"names", locked}}));
+  if (!staying.empty())
+    draft.note(decision_note::PEOPLE,
+               phrase("decision.access-stays",
+                      "{names, list} can still sign in, to see the team's statement and get "
+                      "reminders.",
+                      {{"names", staying}}));
 }
 
 bool is_club_official(const decision_draft& draft, const std::string& account) {

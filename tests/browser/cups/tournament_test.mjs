@@ -357,9 +357,16 @@ test('an organiser without a league starts from places, and draws fewer teams fr
   await tap(page, 'Start a tournament');
   await enter(page, { places: '16' });
   await page.selectOption('[name=players]', { label: 'Adults' });
+  // A league hears of its new cup only after the cup has been created.
+  const wholeSeason = /\/v1\/pyramids\/fives\/seasons\/2026$/u;
+  await page.route(wholeSeason, async route => {
+    const season = await api('GET', '/v1/pyramids/fives/seasons/2026');
+    await route.fulfill({ json: { ...season, league: { ...season.league, cups: [] }, divisions: [] } });
+  });
   await tap(page, 'Create tournament');
   await tap(page, 'Open form');
   await sees(page, 'Places taken: 0 of 16');
+  await page.unrouteAll({ behavior: 'wait' });
 
   const visitor = await open('', pageOf('fives.101', 'table'));
   for (const [name, text] of Object.entries({ table: 'Final', fixtures: 'Pitch 1', forecast: 'No forecast yet' })) {

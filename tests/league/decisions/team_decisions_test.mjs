@@ -180,6 +180,8 @@ test("the preview says that the own account of a team without fixtures is locked
   await x.make(preview);
   assert.ok((await x.must('GET', accountPath('vale/oak'))).suspended);
   assert.ok(await x.canSignIn('vale/ben'));
+  await x.undo(last);
+  assert.ok(!(await x.must('GET', accountPath('vale/oak'))).suspended);
 });
 
 test('neither an entry nor a remembered placement brings an absorbed team into the next season', async t => {

@@ -58,6 +58,19 @@ struct backed_up_league {
                   + "' amount { minor_units: 5 currency: 'GBP' } reason: '" + reason + '\'');
   }
 
+  /// Fines a team, and returns the number of records that this adds.
+  uint64_t count_records_of_fine(const std::string& team, const std::string& reason) {
+    const auto count = [&store = access->store()] {
+      uint64_t sum = 0;
+      for (const auto& address : store.addresses({}, {}, 1'000).value())
+        sum += store.last_position(address).value();
+      return sum;
+    };
+    const auto before = count();
+    fine(team, reason);
+    return count() - before;
+  }
+
   void order() {
     const auto people = succeeded(read_sightings(access->store(), "u12"));
     succeeded(order_erasure(*access, erasure_of({"u12", {"oak.1"}}, people)));
@@ -150,11 +163,10 @@ BOOST_FIXTURE_TEST_CASE(a_backup_starts_again_if_a_person_is_erased_meanwhile, b
   const auto second = back_up([this] { erase(); });
   BOOST_TEST(second.head.is_full_again());
   BOOST_TEST(!has_wren(content_of(second)));
-  fine("oak", "Late");
+  const auto added = count_records_of_fine("oak", "Late");
   const auto third = back_up();
   BOOST_TEST(!third.head.is_full_again());
-  // The team's record of the fine, and the treasury's.
-  BOOST_TEST(third.head.records() == 2U);
+  BOOST_TEST(third.head.records() == added);
   const auto events = restored(third.head.moment_ms());
   BOOST_TEST(!has_wren(events));
   BOOST_TEST(contains(events, "Late"));
@@ -219,9 +231,8 @@ BOOST_FIXTURE_TEST_CASE(a_later_namesake_survives_merges_purges_and_expiry, back
   merge({1, after_ms});
   BOOST_TEST(series().front().head.earliest_ms() == after_ms);
   check_namesake();
-  fine("oak", "Late");
-  // The team's record of the fine, and the treasury's.
-  BOOST_TEST(back_up().head.records() == 2U);
+  const auto added = count_records_of_fine("oak", "Late");
+  BOOST_TEST(back_up().head.records() == added);
   output_of({"backup", "verify", backups});
 }
 

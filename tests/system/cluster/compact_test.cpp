@@ -124,8 +124,8 @@ BOOST_AUTO_TEST_CASE(a_server_says_how_to_finish_the_upgrade_and_compacts_when_a
   BOOST_TEST(old.has_format(storage::plain_format));
 
   own_server server{old};
-  const auto bytes_before = old.bytes();
   old.out({"upgrade", "finish"});
+  const auto bytes_before = old.bytes();
   BOOST_TEST(mentions(old.out({"shell", "-c", "compact"}), "Data file of node 1: "));
   BOOST_TEST(old.bytes() < bytes_before);
   BOOST_TEST(mentions(old.out({"compact"}), "Data file of node 1: "));

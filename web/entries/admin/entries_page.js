@@ -215,6 +215,8 @@ export class EntriesPage extends Component {
     if (!source.data || !season.data) return page(texts.title, instead(source.data ? season : source, texts.theForms));
     const { forms, sends_email } = source.data;
     const isForNewCup = where.rest[0] === 'new' && this.state.open === 'new';
+    const newCup = isForNewCup ? readCup(where) : null;
+    if (newCup && !newCup.data && !newCup.problem) return page(texts.title, instead(newCup, texts.theForms));
     const hasRenewal = forms.some(x => x.terms.kind === 'RENEWAL' && x.terms.season === where.season);
     return page(
       texts.title,
@@ -229,7 +231,7 @@ export class EntriesPage extends Component {
             divisionOptions(season.data).length > 0 &&
             this.opener('renewal', texts.renewal.ask, '', '')
         ),
-        this.editor('new', FormEditor),
+        this.editor('new', FormEditor, { newCup: newCup?.data }),
         this.editor('renewal', FormEditor, { isRenewal: true })
       ),
       forms.length === 0 && !this.state.open && empty(texts.none, texts.noneHelp),

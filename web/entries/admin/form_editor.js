@@ -24,14 +24,14 @@ export const divisionOptions = ({ league }) =>
 
 /**
  * A cup's form proposes its free places, and closes before its first match.
- * @param {import('../../signed_in/league_season.js').DivisionView} cup
+ * @param {Pick<Api.Cup, 'league' | 'league_name' | 'teams' | 'format'>} cup
  */
-function cupPurpose({ name, where, teams, entry }) {
-  const { places, tournament, rounds } = entry.list.cup.format;
+function cupPurpose({ league, league_name: name, teams, format }) {
+  const { places, tournament, rounds } = format;
   const start = tournament?.date ?? rounds[0].dates[0];
   const usual = later(today(), usualOpenDays);
   return {
-    ...{ words: name, kind: 'CUP', league: where.league, title: texts.usualTitle(name) },
+    ...{ words: name, kind: 'CUP', league, title: texts.usualTitle(name) },
     last_day: start > today() && start <= usual ? later(start, -1) : usual,
     ...(places > teams.length && { capacity: String(places - teams.length) })
   };
@@ -40,13 +40,21 @@ function cupPurpose({ name, where, teams, entry }) {
 /**
  * What a public form can be for.
  * @param {Api.LeagueSeason} season
+ * @param {Api.Cup} [newCup] The league may not list it yet.
  */
-function purposesOf(season) {
+function purposesOf(season, newCup) {
+  const cups = cupsOf(season).map(({ where, name, teams, entry }) => ({
+    league: where.league,
+    league_name: name,
+    teams,
+    format: entry.list.cup.format
+  }));
+  if (newCup && !cups.some(x => x.league === newCup.league)) cups.push(newCup);
   const league = divisionOptions(season).at(-1)?.[0];
   const title = texts.usualTitle(season.league.settings.name);
   return [
     ...(league ? ['NEXT_SEASON', 'THIS_SEASON'] : []).map(kind => ({ words: texts.kinds[kind], kind, league, title })),
-    ...cupsOf(season).map(cupPurpose)
+    ...cups.map(cupPurpose)
   ];
 }
 
@@ -63,11 +71,12 @@ function termsOf({ kind, season, league, title, text, last_day, capacity, waitin
  * @param {import('../../signed_in/league_season.js').Where} properties.where
  * @param {Api.LeagueSeason} properties.season
  * @param {Api.EntryForm} [properties.form] The form to change.
+ * @param {Api.Cup} [properties.newCup] The cup that a new form is proposed for.
  * @param {boolean} [properties.isRenewal] For a new form.
  * @param {() => void} properties.close
  */
-export function FormEditor({ where, season, form, isRenewal, close }) {
-  const purposes = purposesOf(season);
+export function FormEditor({ where, season, form, newCup, isRenewal, close }) {
+  const purposes = purposesOf(season, newCup);
   const first = Math.max(
     0,
     purposes.findIndex(x => x.kind === 'CUP' && x.league === where.league)
