@@ -353,14 +353,14 @@ test('a later tournament keeps its guests apart from earlier ones, and the site 
 });
 
 test('an organiser without a league starts from places, and draws fewer teams from a hat', async () => {
-  const page = await open(await site.signUp('Fives'), '/#/office/new?name=Fives');
+  const page = await open(await site.signUp('Eights'), '/#/office/new?name=Eights');
   await tap(page, 'Start a tournament');
   await enter(page, { places: '16' });
   await page.selectOption('[name=players]', { label: 'Adults' });
   // A league hears of its new cup only after the cup has been created.
-  const wholeSeason = /\/v1\/pyramids\/fives\/seasons\/2026$/u;
+  const wholeSeason = /\/v1\/pyramids\/eights\/seasons\/2026$/u;
   await page.route(wholeSeason, async route => {
-    const season = await api('GET', '/v1/pyramids/fives/seasons/2026');
+    const season = await api('GET', '/v1/pyramids/eights/seasons/2026');
     await route.fulfill({ json: { ...season, league: { ...season.league, cups: [] }, divisions: [] } });
   });
   await tap(page, 'Create tournament');
@@ -368,13 +368,13 @@ test('an organiser without a league starts from places, and draws fewer teams fr
   await sees(page, 'Places taken: 0 of 16');
   await page.unrouteAll({ behavior: 'wait' });
 
-  const visitor = await open('', pageOf('fives.101', 'table'));
+  const visitor = await open('', pageOf('eights.101', 'table'));
   for (const [name, text] of Object.entries({ table: 'Final', fixtures: 'Pitch 1', forecast: 'No forecast yet' })) {
-    await visitor.goto(site.base + pageOf('fives.101', name));
+    await visitor.goto(site.base + pageOf('eights.101', name));
     await sees(visitor, text);
   }
 
-  await page.goto(site.base + pageOf('fives.101', 'cups/manage'));
+  await page.goto(site.base + pageOf('eights.101', 'cups/manage'));
   await tap(page, 'Change teams');
   await enter(page, { guests: names.slice(0, 6).join('\n') });
   await tap(page, 'Save 6 teams');
@@ -386,7 +386,7 @@ test('an organiser without a league starts from places, and draws fewer teams fr
   await check(page, 'fewer-teams');
   await tap(page, 'Confirm draw');
   await sees(page, 'On the day');
-  const { stages } = await api('GET', `${pathOf('fives.101')}/cup`);
+  const { stages } = await api('GET', `${pathOf('eights.101')}/cup`);
   assert.deepEqual(
     stages.map(x => `${x.name} ${x.groups.length || x.ties.length}`),
     ['Group stage 2', 'Semi-finals 2', 'Final 1']

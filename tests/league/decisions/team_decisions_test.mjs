@@ -175,13 +175,14 @@ test("the preview says that the own account of a team without fixtures is locked
   await x.command('/v1/leagues/vale.2/teams', { name: 'Oak' });
   await x.must('PATCH', accountPath('vale/oak'), { mail: 'oak@example.org' });
   await x.addOfficial('vale/ben', ['oak']);
+  const divisionOfAccount = async () => (await x.must('GET', accountPath('vale/oak'))).league;
   const preview = await x.preview({ kind: 'WITHDRAWS', team: 'oak', end_access: false });
   says(preview, 'Oak can no longer sign in.', "vale/ben can still sign in, to see the team's statement and get reminders.");
   await x.make(preview);
-  assert.ok((await x.must('GET', accountPath('vale/oak'))).suspended);
+  assert.equal(await divisionOfAccount(), '');
   assert.ok(await x.canSignIn('vale/ben'));
   await x.undo(last);
-  assert.ok(!(await x.must('GET', accountPath('vale/oak'))).suspended);
+  assert.equal(await divisionOfAccount(), 'vale.2');
 });
 
 test('neither an entry nor a remembered placement brings an absorbed team into the next season', async t => {
