@@ -170,14 +170,18 @@ test("a cancelled entry's place goes to the waiting list, and its fee is reverse
   assert.equal(await x.season.registered(), 'ash bay cove kingsley | dale ivybridge lyme moor pine');
 });
 
-test("the preview says that the own account of a team without fixtures is locked, whatever is chosen", async t => {
+test('the preview says that the own account of a team without fixtures is locked, whatever is chosen', async t => {
   const x = await open(t);
   await x.command('/v1/leagues/vale.2/teams', { name: 'Oak' });
   await x.must('PATCH', accountPath('vale/oak'), { mail: 'oak@example.org' });
   await x.addOfficial('vale/ben', ['oak']);
   const divisionOfAccount = async () => (await x.must('GET', accountPath('vale/oak'))).league;
   const preview = await x.preview({ kind: 'WITHDRAWS', team: 'oak', end_access: false });
-  says(preview, 'Oak can no longer sign in.', "vale/ben can still sign in, to see the team's statement and get reminders.");
+  says(
+    preview,
+    'Oak can no longer sign in.',
+    "vale/ben can still sign in, to see the team's statement and get reminders."
+  );
   await x.make(preview);
   assert.equal(await divisionOfAccount(), '');
   assert.ok(await x.canSignIn('vale/ben'));
