@@ -133,13 +133,15 @@ export class PreviewedForm extends Component {
    * @returns {Promise<Outcome | undefined>}
    */
   async load(pyramid, body, asked) {
+    // Once the form is closed, `answer` is still this call's own promise.
+    const newerAnswer = () => (this.asked ? this.answer : undefined);
     if (document.activeElement?.matches('[type=text]'))
       await new Promise(resolve => {
         setTimeout(resolve, typingPauseMs);
       });
-    if (asked !== this.asked) return this.answer;
+    if (asked !== this.asked) return newerAnswer();
     const outcome = await ask({ method: 'POST', path: `${decisionsPath(pyramid)}/preview`, body });
-    if (asked !== this.asked) return this.answer;
+    if (asked !== this.asked) return newerAnswer();
     // The questions stay, so that the answer that was refused can be changed.
     this.setState(outcome.ok ? { preview: outcome.body, wrong: '' } : { wrong: outcome.body.detail });
     return outcome;

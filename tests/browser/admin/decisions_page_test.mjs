@@ -75,6 +75,24 @@ test('two clubs merge after the season, and the final table stays', async () => 
   assert.deepEqual((await league.table(1, next)).sort(), ['Ash', 'Bay Cove', 'Kingsley']);
 });
 
+test('a form can be closed while its preview is on the way', async () => {
+  const taps = await (await open('lode')).phone();
+  const { page } = taps;
+  const held = Promise.withResolvers();
+  await page.route('**/team-decisions/preview', held.resolve);
+  await openDiscipline(taps, 'Withdraw or expel a team');
+  await taps.choose('team', 'Ash');
+  const route = await held.promise;
+  await taps.tap('Cancel');
+  await page.locator('[name=reason]').waitFor({ state: 'detached' });
+  await Promise.all([page.waitForEvent('requestfinished', x => x === route.request()), route.continue()]);
+  await page.unrouteAll();
+  await taps.tap('Withdraw or expel a team');
+  await taps.choose('team', 'Bay');
+  await sees(page, 'Bay leave Premier');
+  assert.deepEqual(secretary.browser.watched.complaints, []);
+});
+
 test('the champions are expelled after the next season and its cup have been set up', async () => {
   const league = await open('dene');
   await api('POST', league.rollover, {});
