@@ -2,6 +2,8 @@
 import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { download, load } from '../../runtime/tenants/league_files.mjs';
+import { eventually } from '../../support/cluster/real_cluster.mjs';
 import { DecidedLeague } from '../../support/league/decided_league.mjs';
 import { codeOf } from '../../support/league/entry_league.mjs';
 import { last, next } from '../../support/league/finished_league.mjs';
@@ -187,6 +189,31 @@ test('the preview says that the own account of a team without fixtures is locked
   assert.ok(await x.canSignIn('vale/ben'));
   await x.undo(last);
   assert.equal(await divisionOfAccount(), 'vale.2');
+});
+
+test('a decision is undone after a reload of its league, an erasure of its official and a change of the clock', async t => {
+  const x = await open(t);
+  await x.startNextSeason();
+  await x.drawCup(['ash', 'bay', 'cove', 'lyme']);
+  const [{ entry }] = await x.charge(130, ['bay']);
+  await x.addOfficial('vale/ben', ['bay']);
+  const { officials, ...before } = await x.everything(next);
+  await x.make(
+    await x.preview({ kind: 'FOLDS', team: 'bay', reductions: [{ entry, team: 'bay', minor_units: 13000 }] })
+  );
+
+  const erasure = `/people/${encodeURIComponent('vale/ben')}/erasure`;
+  await x.must('POST', erasure, { confirm: 'vale/ben' });
+  await eventually(async () => (await x.must('GET', erasure)).stage === 'ERASURE_COMPLETE', 'the erasure');
+  const loaded = await load(x.site, 'op', await download(x.site, 'op', 'vale'), '?replace=true');
+  assert.equal(loaded.status, 200, loaded.detail);
+  await x.site.travel(3 * 24 * 3600);
+  await x.site.signIn(x.admin);
+
+  await x.undo(next);
+  assert.deepEqual(await x.everything(next), { ...before, officials: officials.filter(y => y[0] !== 'vale/ben') });
+  assert.doesNotMatch(await x.site.command('export', '-'), /vale\/ben/u);
+  await x.audit();
 });
 
 test('neither an entry nor a remembered placement brings an absorbed team into the next season', async t => {
