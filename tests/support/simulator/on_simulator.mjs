@@ -57,3 +57,5 @@ function useSimulation(simulation) {
 
 if (!isSanitized && !process.env.TOUCHLINE_REAL_SERVERS)
   useSimulation(new Simulation({ seed: Number(process.env.TOUCHLINE_SIMULATOR_SEED ?? 1), folder: os.tmpdir() }));
+// A server would take it for a misspelt setting.
+delete process.env.TOUCHLINE_REAL_SERVERS;
