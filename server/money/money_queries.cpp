@@ -25,7 +25,6 @@
 #include "touchline/route.hpp"
 
 #include <algorithm>
-#include <chrono>
 
 namespace touchline::server {
 
@@ -126,11 +125,9 @@ query_result<BankPreview> match_with_accounts(const BankPreview& asked, const le
 
 /// Whether a line may have been recorded in a closed year.
 bool reaches_closed_year(const BankMatches& matches, const Treasury& records) {
-  const auto closed = actors::parse_date(actors::closed_until(records));
-  if (!closed)
+  const auto last = actors::date_after_days(actors::closed_until(records), similar_payment_days);
+  if (last.empty())
     return false;
-  const auto last = actors::to_text(std::chrono::year_month_day{
-    std::chrono::sys_days{*closed} + std::chrono::days{similar_payment_days}});
   return std::ranges::any_of(matches.lines(), [&last](const auto& x) { return x.date() <= last; });
 }
 

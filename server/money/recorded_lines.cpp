@@ -7,7 +7,6 @@
 #include "server/shared/formats/digest.hpp"
 
 #include <algorithm>
-#include <chrono>
 #include <iterator>
 #include <map>
 #include <set>
@@ -17,13 +16,6 @@
 namespace touchline::server {
 
 namespace {
-
-std::string date_plus_days(const std::string& date, int days) {
-  const auto day = actors::parse_date(date);
-  return day ? actors::to_text(
-           std::chrono::year_month_day{std::chrono::sys_days{*day} + std::chrono::days{days}})
-             : date;
-}
 
 class recorded_line_finder {
 public:
@@ -206,7 +198,7 @@ private:
     // A statement's booking and value dates can differ by a long weekend.
     constexpr int bank_date_days = 4;
     const auto shifted = [&line](int days) {
-      return std::pair{line.amount().minor_units(), date_plus_days(line.date(), days)};
+      return std::pair{line.amount().minor_units(), actors::date_after_days(line.date(), days)};
     };
     const auto first = shifted(-bank_date_days);
     const auto last = shifted(bank_date_days);

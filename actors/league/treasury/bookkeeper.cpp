@@ -180,11 +180,11 @@ uint32_t bookkeeper::enter(MoneyEntry entry) {
   if (entry.date().empty())
     entry.set_date(today());
   entry.set_date(std::max(entry.date(), first_open_date(records())));
-  const std::chrono::days terms{money_settings_of(records()).payment_days()};
+  const auto payment_days = static_cast<int>(money_settings_of(records()).payment_days());
   const bool is_charge
     = entry.reverses() == 0 && entry.kind() != MoneyEntry::REFUND && entry_amount(entry) > 0;
-  if (const auto date = parse_date(entry.date()); date && is_charge && entry.due().empty())
-    entry.set_due(to_text(std::chrono::year_month_day{std::chrono::sys_days{*date} + terms}));
+  if (is_charge && entry.due().empty())
+    entry.set_due(date_after_days(entry.date(), payment_days));
   entry.set_fixed_decimals(head_.allows(5) && has_disputed_decimals(entry.currency()));
   add_to_balances(entry);
   if (const auto kind = ledger_kind_of(entry.kind()); !kind.empty())
