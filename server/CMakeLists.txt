@@ -20,7 +20,8 @@ touchline_protos(view_protos ${row_protos})
 target_link_libraries(touchline_view_protos PUBLIC touchline_context_protos touchline_erasure_protos)
 
 touchline_batch(hot .)
-touchline_batch(hot shared/structure/league_structure shared/gateway/listed_league shared/gateway/league_directory site/league_search)
+touchline_batch(hot shared/structure/league_structure shared/gateway/listed_league shared/gateway/league_directory
+  shared/gateway/league_table shared/gateway/search_index site/league_search)
 touchline_batch(hot program/league_hooks shared/gateway)
 touchline_batch(hot simulation/drawn_result simulation/pyramid_model simulation/pyramid_player simulation/cup_player
   shared/reads/season_client seasons/season_messages simulation/simulated_seasons)

@@ -2,17 +2,20 @@
 // partitions costs. It counts processor time and messages, because nodes that share one machine
 // cannot show a higher rate. A row is the mean of the nodes unless it says otherwise.
 //
-//   bench_cluster_growth [SECONDS [quick]]
+//   bench_cluster_growth [SECONDS [quick | results | feeds]]
 //
 // SECONDS is how long idle nodes are watched; the number of commands grows with it. "quick" starts
-// only one cluster, of four nodes, to show that the program works.
+// only one cluster, of four nodes, to show that the program works. "results" sends all results of
+// 1,000 leagues to 3 and 9 nodes with gateways. "feeds" also gives each league a subscription.
 #include "bench/cluster/costs.hpp"
+#include "bench/cluster/result_load.hpp"
 #include "bench/scratch_folder.hpp"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include <array>
+#include <functional>
 #include <span>
 #include <thread>
 
@@ -56,12 +59,13 @@ std::vector<costs> measure_idle(trial_cluster& cluster, std::chrono::seconds dur
   return out;
 }
 
-std::vector<costs> measure_load(trial_cluster& cluster, const load_shape& load,
-                                std::chrono::seconds duration, const std::vector<costs>& idle) {
-  const auto count = load.commands * static_cast<uint64_t>(duration.count());
+/// `send` sends `count` commands.
+std::vector<costs> measure_load(trial_cluster& cluster, uint64_t count,
+                                const std::function<load_figures()>& send,
+                                const std::vector<costs>& idle) {
   auto before = read_node_costs(cluster);
   const auto begin = steady::now();
-  if (const auto figures = measure_count(cluster, load.clients, count); figures.failed > 0)
+  if (const auto figures = send(); figures.failed > 0)
     give_up("Commands failed. The last error was: " + figures.why);
   // Replicas apply their logs up to a second later.
   std::this_thread::sleep_for(apply_time);
@@ -85,8 +89,50 @@ growth_figures measure_cluster(uint32_t nodes, uint32_t partitions, std::chrono:
   out.statuses = cluster.statuses();
   std::ranges::sort(out.statuses, {}, [](const auto& x) { return x.node().id(); });
   out.idle = measure_idle(cluster, duration);
-  for (const auto& load : wanted)
-    out.loaded.emplace_back(load.name, measure_load(cluster, load, duration, out.idle));
+  for (const auto& load : wanted) {
+    const auto count = load.commands * static_cast<uint64_t>(duration.count());
+    const auto send = [&] { return measure_count(cluster, load.clients, count); };
+    out.loaded.emplace_back(load.name, measure_load(cluster, count, send, out.idle));
+  }
+  return out;
+}
+
+/// Gateways and collectors of feeds work behind the commands, so this waits until the nodes use no
+/// less processor time than in the period before.
+void wait_until_quiet(trial_cluster& cluster) {
+  constexpr std::chrono::seconds period{3};
+  constexpr double most_percent = 15;
+  constexpr double fall = 0.9;
+  for (double before = 0;;) {
+    const auto idle = measure_idle(cluster, period);
+    const auto busiest = std::ranges::max(idle, {}, &costs::nodes_us).nodes_us;
+    if (before > 0 && busiest > fall * before && busiest < most_percent * us_per_percent)
+      return;
+    before = busiest;
+  }
+}
+
+growth_figures measure_results(uint32_t nodes, std::chrono::seconds duration, bool has_feeds) {
+  constexpr uint32_t partitions = 36;
+  constexpr uint32_t league_count = 1'000;
+  constexpr uint32_t teams = 8;
+  constexpr size_t clients = 4'096;
+  const scratch_folder folder;
+  trial_cluster cluster{folder.path(), partitions, nodes, true};
+  result_load results{cluster, league_count, teams};
+  if (has_feeds)
+    results.subscribe();
+  wait_until_quiet(cluster);
+  growth_figures out;
+  out.statuses = cluster.statuses();
+  std::ranges::sort(out.statuses, {}, [](const auto& x) { return x.node().id(); });
+  out.idle = measure_idle(cluster, duration);
+  const auto send = [&] {
+    auto figures = results.measure(clients, std::chrono::hours{1});
+    wait_until_quiet(cluster);
+    return figures;
+  };
+  out.loaded.emplace_back("results", measure_load(cluster, results.matches(), send, out.idle));
   return out;
 }
 
@@ -117,6 +163,7 @@ public:
     add_row(cluster, "idle: % of a core", idle.nodes_us / us_per_percent);
     add_row(cluster, "idle: context switches a second", idle.context_switches);
     add_row(cluster, "idle: messages a second", idle.messages);
+    add_row(cluster, "idle: bytes sent a second", idle.network_bytes);
     add_row(cluster, "idle: memory, MiB",
             static_cast<double>(x.statuses.at(0).memory_bytes()) / bytes_per_mib);
     for (const auto& [load, nodes] : x.loaded) {
@@ -125,6 +172,7 @@ public:
       add_row(cluster, load + ": us, busiest node",
               std::ranges::max(nodes, {}, &costs::nodes_us).nodes_us);
       add_row(cluster, load + ": messages", mean.messages);
+      add_row(cluster, load + ": bytes sent", mean.network_bytes);
       add_row(cluster, load + ": syncs", mean.syncs);
     }
   }
@@ -143,13 +191,28 @@ private:
   nlohmann::json values_;
 };
 
+int compare_results(std::chrono::seconds duration, bool has_feeds) {
+  comparison by_nodes;
+  const std::array sizes{3U, 9U};
+  for (const auto nodes : sizes) {
+    const auto figures = measure_results(nodes, duration, has_feeds);
+    print_nodes(figures);
+    by_nodes.add(fmt::format("{} nodes", nodes), figures);
+  }
+  fmt::print("{}\n", nlohmann::json{{"nodes", sizes}, {"by_nodes", by_nodes.values()}}.dump());
+  return 0;
+}
+
 } // namespace
 
 int main(int argc, char** argv) {
   const std::chrono::seconds duration{count_argument(argc, argv, 1, 3)};
-  const auto is_quick = argc > 2;
-  if (is_quick && std::string_view{argv[2]} != "quick")
-    give_up("Usage: bench_cluster_growth [SECONDS [quick]]");
+  const std::string_view mode = argc > 2 ? argv[2] : "";
+  if (mode == "results" || mode == "feeds")
+    return compare_results(duration, mode == "feeds");
+  const auto is_quick = mode == "quick";
+  if (!is_quick && !mode.empty())
+    give_up("Usage: bench_cluster_growth [SECONDS [quick | results | feeds]]");
   const auto sizes = is_quick ? std::vector{4U} : std::vector{3U, 6U, 9U};
   const auto counts = is_quick ? std::vector<uint32_t>{} : std::vector{2U, 6U, 12U, 24U};
   const std::span<const load_shape> all_loads{loads};

@@ -61,8 +61,11 @@ std::vector<costs> read_node_costs(trial_cluster& cluster) {
     // An LMDB transaction syncs twice.
     node.syncs = counter_in(status, "journal-syncs") + 2 * counter_in(status, "syncs");
   }
+  double loopback_bytes = 0;
+  std::ifstream{"/sys/class/net/lo/statistics/tx_bytes"} >> loopback_bytes;
   for (uint32_t id = 1; id <= cluster.size(); ++id) {
     auto& node = out[id - 1];
+    node.network_bytes = loopback_bytes / cluster.size();
     const auto process = cluster.node(id).id();
     const auto folder = std::filesystem::path{"/proc"} / std::to_string(process);
     node.nodes_us = processor_us(process);

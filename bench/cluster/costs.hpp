@@ -23,11 +23,13 @@ struct costs {
   double bytes_written = 0;
   /// What the disk of the working directory received from all processes; 0 if that is unknown.
   double disk_bytes = 0;
+  /// Sent over loopback by all processes, with headers. Each node is given an equal share.
+  double network_bytes = 0;
 };
 
 inline constexpr std::array cost_fields{
   &costs::nodes_us, &costs::client_us,     &costs::context_switches, &costs::messages,
-  &costs::syncs,    &costs::bytes_written, &costs::disk_bytes};
+  &costs::syncs,    &costs::bytes_written, &costs::disk_bytes,       &costs::network_bytes};
 
 costs read_costs(trial_cluster& cluster);
 

@@ -32,8 +32,10 @@ std::string node_folder(uint32_t id) {
 
 /// The lines that differ from the defaults, which are those of config/cluster-3.conf.
 void write_configuration(const std::filesystem::path& file, const std::vector<uint16_t>& ports,
-                         uint32_t partitions) {
+                         uint32_t partitions, bool has_gateways) {
   std::ofstream out{file};
+  if (has_gateways)
+    out << "front {\n  listen = \"127.0.2.{id}:" << free_ports(1).front() << "\"\n}\n";
   out << "cluster {\n  name = \"bench\"\n  nodes = [\n";
   for (uint32_t i = 0; i < ports.size(); ++i)
     out << "    { id = " << i + 1 << ", host = \"127.0.0.1\", port = " << ports[i]
@@ -91,13 +93,13 @@ SponsorUpdate update_command(int league, uint64_t number) {
 }
 
 trial_cluster::trial_cluster(const std::filesystem::path& folder, uint32_t partitions,
-                             uint32_t size)
+                             uint32_t size, bool has_gateways)
   : folder_{folder},
     nodes_(size) {
   std::filesystem::create_directories(folder_);
   auto ports = free_ports(size);
   auto file = folder_ / "cluster.conf";
-  write_configuration(file, ports, partitions);
+  write_configuration(file, ports, partitions, has_gateways);
   auto config = nodes::read_configuration(file);
   if (!config)
     give_up(config.error());

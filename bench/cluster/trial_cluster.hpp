@@ -25,7 +25,7 @@ public:
   static constexpr uint32_t replicas = nodes::default_replicas;
 
   explicit trial_cluster(const std::filesystem::path& folder, uint32_t partitions = 6,
-                         uint32_t size = replicas);
+                         uint32_t size = replicas, bool has_gateways = false);
 
   uint32_t size() const { return static_cast<uint32_t>(nodes_.size()); }
 

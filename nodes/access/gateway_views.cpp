@@ -2,6 +2,7 @@
 
 #include "nodes/access/connect_access.hpp"
 #include "nodes/access/node_request.hpp"
+#include "nodes/cluster/reads/view_messages.hpp"
 #include "nodes/views/stored_views.hpp"
 
 #include <optional>
@@ -28,10 +29,7 @@ public:
       return tl::unexpected{std::move(found.error())};
     if (!*found)
       return stored().read_rows(name, range);
-    view_page<detail::encoded_row> out{{}, (*found)->next()};
-    for (auto& row : *(*found)->mutable_row())
-      out.rows.push_back({row.key(), std::move(*row.mutable_value()), row.entity()});
-    return out;
+    return cluster::page_of(std::move(**found));
   }
 
   tl::expected<uint64_t, refusal> count_rows(std::string_view name,
@@ -51,15 +49,7 @@ private:
                                                               bool counts) {
     cluster::Request request;
     *request.mutable_who() = who_;
-    auto& x = *request.mutable_admin()->mutable_view();
-    x.set_name(std::string{name});
-    x.set_prefix(range.prefix.bytes());
-    x.set_starts_with(range.starts_with);
-    x.set_from(range.from.bytes());
-    x.set_to(range.to.bytes());
-    x.set_after(range.after);
-    x.set_limit(range.limit);
-    x.set_counts(counts);
+    *request.mutable_admin()->mutable_view() = cluster::view_read_of(name, range, counts);
     auto reply = ask_node(access_, request);
     // An older node has not checked `who`, and the store checks only the connection's rights.
     if (!reply && (reply.error().code != UNSUPPORTED || !who_.token().empty()))

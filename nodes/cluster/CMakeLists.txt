@@ -9,4 +9,4 @@ touchline_batch(warm . admin compatibility purge)
 touchline_batch(warm health)
 touchline_batch(hot replicas replicas/parts reads)
 touchline_library(cluster HEADERS actor
-  LINKS touchline_consensus touchline_security touchline_records touchline_telemetry touchline_node_protos CAF::io CAF::openssl)
+  LINKS touchline_consensus touchline_security touchline_records touchline_views touchline_telemetry touchline_node_protos CAF::io CAF::openssl)

@@ -1,5 +1,6 @@
 // The rules about an application's messages that its catalogue cannot express: what a message that
-// is written as JSON or FIELD=VALUE must contain, and which flow a message begins.
+// is written as JSON or FIELD=VALUE must contain, which flow a message begins, and which records
+// every gateway must hear of.
 #pragma once
 
 #include "touchline/phrase.hpp"
@@ -18,6 +19,10 @@ class Descriptor;
 class FieldDescriptor;
 class Message;
 } // namespace google::protobuf
+
+namespace touchline {
+class Record;
+} // namespace touchline
 
 namespace touchline::nodes {
 
@@ -64,6 +69,11 @@ public:
   /// The name of the flow that a handled message begins inside its own flow. By default, an entity
   /// begins one by sending its first step.
   virtual std::optional<std::string> flow_begun_by(uint32_t message, bool is_from_entity) const;
+
+  /// Whether a record's events can change a value in a gateway's `lookup_cache`. Leaders send the
+  /// others only to the gateways that build views from them. It may be a digest: see
+  /// `TailQuery.digests`.
+  virtual bool may_change_lookups(std::string_view /*kind*/, const Record&) const { return true; }
 };
 
 } // namespace touchline::nodes

@@ -11,7 +11,8 @@ report views_report(const std::vector<nodes::view_status>& views) {
                          {"Rows", true},
                          {"Entities", true},
                          {"Pending", true},
-                         {"Unreadable", true}},
+                         {"Unreadable", true},
+                         {"Share", true}},
                         {}}};
   for (const auto& x : views) {
     out.data["views"].push_back({{"name", x.name},
@@ -20,9 +21,11 @@ report views_report(const std::vector<nodes::view_status>& views) {
                                  {"entities", x.entities},
                                  {"pending", x.pending},
                                  {"unreadable", x.unreadable},
-                                 {"problems", x.problems}});
+                                 {"problems", x.problems},
+                                 {"percent_held", x.percent_held}});
     out.table->rows.push_back({x.name, x.stage, std::to_string(x.rows), std::to_string(x.entities),
-                               std::to_string(x.pending), std::to_string(x.unreadable)});
+                               std::to_string(x.pending), std::to_string(x.unreadable),
+                               std::to_string(x.percent_held) + '%'});
     for (const auto& problem : x.problems)
       out.after.append(x.name).append(": ").append(single_line(problem)).append("\n");
   }

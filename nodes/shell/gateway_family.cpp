@@ -34,7 +34,8 @@ void add_gateway_views(report& out, const cluster::GatewayStatus& gateway) {
                                         x.entities(),
                                         x.pending(),
                                         x.unreadable(),
-                                        {x.problems().begin(), x.problems().end()}}});
+                                        {x.problems().begin(), x.problems().end()},
+                                        x.has_percent_held() ? x.percent_held() : 100}});
     out.data["views"].emplace_back(part.data["views"].front())["gateway"] = address;
     auto& row = out.table->rows.emplace_back(std::move(part.table->rows.front()));
     row.insert(row.begin(), address);

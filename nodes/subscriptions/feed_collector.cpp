@@ -9,6 +9,7 @@
 #include "actors/runtime/subscriptions/subscription_list.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/record.pb.h"
+#include "nodes/cluster/reads/record_selection.hpp"
 #include "nodes/subscriptions/feed_scan.hpp"
 #include "touchline/entity_access.hpp"
 
@@ -52,14 +53,26 @@ storage::result<bool> is_deleted_for_good(const league_access& access, const std
   });
 }
 
-cluster::log_filter feed_log_filter() {
-  cluster::log_filter out;
-  for (const auto& kind : actors::installed_kinds().all())
-    if (policy().has_live_events(kind.name) || kind.name == owner_kind
-        || kind.name == actors::subscription_list::kind || kind.name == actors::replacements::kind
-        || is_about_tenants(kind.name))
-      out.kinds.emplace_back(kind.name);
-  return out;
+/// With `partitions`, leaders leave out the records for the feeds that other nodes collect.
+cluster::log_follower follow_for_feeds(std::shared_ptr<league_access> access,
+                                       const std::set<uint32_t>& partitions,
+                                       const cluster::log_cursors& from) {
+  cluster::log_filter filter;
+  cluster::TailSelection selection;
+  selection.set_build(view_build());
+  selection.mutable_feed_partition()->Add(partitions.begin(), partitions.end());
+  selection.add_removal_kind(std::string{owner_kind});
+  for (const auto& kind : actors::installed_kinds().all()) {
+    const bool is_for_all = kind.name == actors::replacements::kind || is_about_tenants(kind.name);
+    if (is_for_all)
+      selection.add_whole_kind(std::string{kind.name});
+    if (is_for_all || policy().has_live_events(kind.name) || kind.name == owner_kind
+        || kind.name == actors::subscription_list::kind)
+      filter.kinds.emplace_back(kind.name);
+  }
+  if (!partitions.empty())
+    filter.selection = std::move(selection);
+  return {std::bind_front(&league_access::tail, std::move(access)), filter, from};
 }
 
 } // namespace
@@ -70,14 +83,16 @@ feed_collector::feed_collector(std::shared_ptr<league_access> access)
             access_->routes(),
             actors::system_clock(),
             {.deadline_ms = feed_command_timeout_ms}},
-    logs_{std::bind_front(&league_access::tail, access_), feed_log_filter()} {}
+    logs_{follow_for_feeds(access_, {}, {})} {}
 
 tl::expected<bool, refusal> feed_collector::collect(const WantedFeeds& wanted) {
   std::erase_if(feeds_, [&wanted](const auto& x) {
     return !std::binary_search(wanted.feeds().begin(), wanted.feeds().end(), x.first);
   });
   for (const auto& key : wanted.feeds())
-    feeds_.try_emplace(key);
+    // Another collector may have had it, and may have missed the end of an owner.
+    may_have_orphans_ = feeds_.try_emplace(key).second || may_have_orphans_;
+  select_records();
   if (const auto now_ms = actors::system_clock().steady_ms(); now_ms >= next_scan_ms_) {
     next_scan_ms_ = now_ms + feed_scan_interval_ms;
     logs_.seek({});
@@ -90,6 +105,19 @@ tl::expected<bool, refusal> feed_collector::collect(const WantedFeeds& wanted) {
         return has_more;
       });
     });
+}
+
+/// A feed that widens the selection is new, and its scan finds what was left out before.
+void feed_collector::select_records() {
+  std::set<uint32_t> partitions;
+  // The cluster's feed needs all records.
+  if (!feeds_.contains(feed_key({})))
+    for (const auto& [key, feed] : feeds_)
+      partitions.insert(cluster::collecting_partition(key, access_->routes().partitions()));
+  if (partitions.size() == access_->routes().partitions())
+    partitions.clear();
+  if (std::exchange(selected_, partitions) != partitions)
+    logs_ = follow_for_feeds(access_, partitions, logs_.cursors());
 }
 
 /// The logs are read from here on, and a scan finds what came before.

@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -48,6 +49,7 @@ private:
   /// By the keys of feeds.
   using feed_additions = std::map<std::string, std::vector<StreamEnd>>;
 
+  void select_records();
   tl::expected<void, refusal> find_log_ends();
   tl::expected<void, refusal> scan();
   tl::expected<void, refusal> scan_tenant(const std::string& tenant);
@@ -65,6 +67,8 @@ private:
   std::map<std::string, collected_feed> feeds_;
   /// Has no cursors while a scan is due.
   cluster::log_follower logs_;
+  /// The partitions of the feeds whose records `logs_` gets. Empty for all.
+  std::set<uint32_t> selected_;
   /// An account or a tenant may have been deleted.
   bool may_have_orphans_ = true;
   int64_t next_scan_ms_ = 0;

@@ -32,42 +32,53 @@ bool is_view_cursor(std::string_view bytes) {
 
 } // namespace
 
-view_index::done index_reader::read(
-  std::string_view name, const view_range& range,
-  const std::function<void(const stored_view&, row_table&, key_range)>& use) {
+view_index::done index_reader::read(std::string_view name, const view_range& range,
+                                    const std::string& after, const std::optional<view_slots>& only,
+                                    const range_visitor& use) {
   const auto* source = find_view(name);
   if (!source)
     return refuse(NOT_FOUND, "The application has no view called \"" + excerpt(name) + "\".");
   const auto scope = source->of.group_of ? first_text_of_key(range.prefix.bytes()) : std::nullopt;
+  const auto slots = only && !scope ? *only : slots_of_read(source->of, range);
   std::unique_lock guard{mutex_};
+  std::optional<view_index::ticket> ticket;
   // After the whole view has been brought up to date, its groups need not be.
-  auto known = tickets_.find({source->of.name, std::nullopt});
-  if (known == tickets_.end())
-    known = tickets_.find({source->of.name, scope});
-  const bool is_new = known == tickets_.end();
-  tl::expected<uint64_t, refusal> ticket = is_new ? 0 : known->second;
-  guard.unlock();
-  if (is_new) {
+  for (const auto& refreshed : {view_scope{}, scope})
+    if (const auto known = tickets_.find({source->of.name, refreshed});
+        !ticket && known != tickets_.end() && includes(known->second.slots, slots))
+      ticket = known->second;
+  if (!ticket) {
+    guard.unlock();
     const auto deadline_ms = actors::system_clock().steady_ms() + timeout_ms_;
-    ticket = prepare(source->of, deadline_ms).and_then([&] {
+    auto issued = prepare(source->of, slots, deadline_ms).and_then([&] {
       return index_.refresh(name, scope, deadline_ms);
     });
-    if (!ticket)
-      return tl::unexpected{std::move(ticket.error())};
+    if (!issued)
+      return tl::unexpected{std::move(issued.error())};
     guard.lock();
-    tickets_[{source->of.name, scope}] = *ticket;
+    ticket = tickets_[{source->of.name, scope}] = *issued;
   }
-  return index_.read(name, *ticket, [&](const stored_view& stored, row_table& table) {
-    table.scan(stored.unreadable(scope), [this](std::string_view, std::string_view) {
-      is_incomplete_ = true;
-      return false;
+  // A group's keys need no filter.
+  const auto filter = scope ? all_view_slots() : slots;
+  return index_.read(name, *ticket, slots, [&](const stored_view& stored, row_table& table) {
+    stored.visit_slots(table, stored.unreadable(scope), filter, [&](const key_range& keys) {
+      table.scan(keys, [this](std::string_view, std::string_view) {
+        is_incomplete_ = true;
+        return false;
+      });
+      return !is_incomplete_;
     });
-    use(stored, table, keys_in_range(stored, range));
+    auto keys = keys_in_range(stored, range);
+    if (!after.empty())
+      keys.start_after(stored.row_prefix() + range.prefix.bytes() + after);
+    stored.visit_slots(table, keys, filter,
+                       [&](const key_range& part) { return use(stored, table, part); });
   });
 }
 
-tl::expected<view_page<detail::encoded_row>, refusal> index_reader::read_rows(
-  std::string_view name, const view_range& range) {
+tl::expected<slot_page, refusal> index_reader::read_slots(std::string_view name,
+                                                          const view_range& range,
+                                                          const std::optional<view_slots>& slots) {
   if (range.limit > max_page_rows)
     return refuse(INVALID_ARGUMENT,
                   fmt::format("A page has at most {} rows. Lower the limit, and use `after` for "
@@ -76,36 +87,52 @@ tl::expected<view_page<detail::encoded_row>, refusal> index_reader::read_rows(
   const auto after = range.after.empty() ? std::nullopt : from_base64(range.after);
   if (!range.after.empty() && (!after || !is_view_cursor(*after)))
     return refuse(INVALID_ARGUMENT, "`after` is not valid. Use the `next` of the previous page.");
-  const std::size_t limit = range.limit == 0 ? default_page_rows : range.limit;
-  view_page<detail::encoded_row> out;
-  const auto collect = [&](const stored_view& stored, row_table& table, key_range keys) {
+  const auto limit = page_limit_of(range);
+  slot_page out;
+  auto& page = out.page;
+  std::string last;
+  std::size_t bytes = 0;
+  const auto collect = [&](const stored_view& stored, row_table& table, const key_range& keys) {
     const auto prefix = stored.row_prefix();
-    if (after)
-      keys.start_after(prefix + range.prefix.bytes() + *after);
-    std::string last;
-    std::size_t bytes = 0;
     table.scan(keys, [&](std::string_view key, std::string_view value) {
-      if (out.rows.size() == limit || bytes >= max_view_page_bytes) {
-        out.next = to_base64(last.substr(range.prefix.bytes().size()));
+      if (page.rows.size() == limit || bytes >= max_view_page_bytes) {
+        page.next = to_base64(last.substr(range.prefix.bytes().size()));
         return false;
       }
       last = key.substr(prefix.size());
       bytes += key.size() + value.size();
-      out.rows.push_back(
+      page.rows.push_back(
         {last.substr(0, encoded_key_size(last)), std::string{value}, stored.address_in(key)});
+      if (slots)
+        out.cursors.push_back(last.substr(range.prefix.bytes().size()));
       return true;
     });
+    return page.next.empty();
   };
-  return read(name, range, collect).map([&out] { return std::move(out); });
+  return read(name, range, after.value_or(""), slots, collect).map([&out] {
+    return std::move(out);
+  });
+}
+
+tl::expected<uint64_t, refusal> index_reader::count_slots(std::string_view name,
+                                                          const view_range& range,
+                                                          const std::optional<view_slots>& slots) {
+  uint64_t out = 0;
+  const auto add_up = [&out](const stored_view&, row_table& table, const key_range& keys) {
+    out += table.count(keys);
+    return true;
+  };
+  return read(name, range, {}, slots, add_up).map([&out] { return out; });
+}
+
+tl::expected<view_page<detail::encoded_row>, refusal> index_reader::read_rows(
+  std::string_view name, const view_range& range) {
+  return read_slots(name, range, {}).map([](slot_page&& x) { return std::move(x.page); });
 }
 
 tl::expected<uint64_t, refusal> index_reader::count_rows(std::string_view name,
                                                          const view_range& range) {
-  uint64_t out = 0;
-  const auto add_up = [&out](const stored_view&, row_table& table, const key_range& keys) {
-    out = table.count(keys);
-  };
-  return read(name, range, add_up).map([&out] { return out; });
+  return count_slots(name, range, {});
 }
 
 } // namespace touchline::nodes

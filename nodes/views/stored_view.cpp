@@ -60,6 +60,31 @@ std::string stored_view::address_in(std::string_view key) const {
   return std::string{key.substr(0, key.find('\0'))};
 }
 
+void stored_view::visit_slots(row_table& table, key_range range, const view_slots& slots,
+                              const std::function<bool(const key_range&)>& visit) const {
+  if (!declared_.group_of || slots.all()) {
+    visit(range);
+    return;
+  }
+  const auto head = prefix('r').size();
+  for (;;) {
+    std::optional<key_range> of_group;
+    table.scan(range, [&](std::string_view key, std::string_view) {
+      const auto group = first_text_of_key(key.substr(head)).value_or("");
+      const auto end
+        = key_range::with_prefix(std::string{key.substr(0, head)} + view_key(group).bytes());
+      // A version without groups may have left the key, so the range must not end before it.
+      of_group = {std::string{key}, std::min(std::max(end.to, std::string{key} + '\0'), range.to)};
+      if (!slots[slot_of_group(declared_, group)])
+        of_group->from = of_group->to;
+      return false;
+    });
+    if (!of_group || (of_group->from < of_group->to && !visit(*of_group)))
+      return;
+    range.from = of_group->to;
+  }
+}
+
 uint64_t stored_view::position_in(std::string_view entry) const {
   stored_field_reader fields{entry};
   return fields.number() == version_ ? fields.number() : 0;
@@ -77,7 +102,7 @@ std::vector<stream_end> stored_view::list(row_table& table, const std::string& a
   range.start_after(prefix('e') + after);
   std::vector<stream_end> out;
   table.scan(range, [&](std::string_view key, std::string_view entry) {
-    out.push_back({std::string{key.substr(name_.size() + 2)}, position_in(entry)});
+    out.push_back({entity_in(key), position_in(entry)});
     return out.size() < stream_end_page;
   });
   return out;

@@ -3,6 +3,7 @@
 
 #include "nodes/records/stream_ends.hpp"
 #include "nodes/views/row_table.hpp"
+#include "nodes/views/view_slots.hpp"
 #include "nodes/views/viewed_entity.hpp"
 
 #include <optional>
@@ -43,6 +44,10 @@ public:
 
   const std::string& name() const noexcept { return name_; }
   std::string_view group_of(std::string_view address) const;
+  uint32_t slot_of(std::string_view address) const { return slot_of_entity(declared_, address); }
+
+  /// The slots that can have rows of the view.
+  view_slots slots() const { return slots_of_read(declared_, {}); }
 
   /// Changes when the rows have to be made again.
   uint64_t version() const noexcept { return version_; }
@@ -58,6 +63,16 @@ public:
 
   /// The address in the key of a row, a mark or an unreadable entity.
   std::string address_in(std::string_view key) const;
+
+  /// The address in a key of `entities`.
+  std::string entity_in(std::string_view key) const {
+    return std::string{key.substr(name_.size() + 2)};
+  }
+
+  /// Calls `visit` with the parts of a range of rows or unreadable entities that lie in `slots`, in
+  /// order, until it returns false.
+  void visit_slots(row_table& table, key_range range, const view_slots& slots,
+                   const std::function<bool(const key_range&)>& visit) const;
 
   bool contains(row_table& table, const std::string& address) const {
     return table.find(prefix('e') + address).has_value();

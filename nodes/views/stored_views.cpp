@@ -14,7 +14,7 @@ public:
       own_{std::move(index)} {}
 
 private:
-  view_index::done prepare(const view<void>& of, int64_t) override {
+  view_index::done prepare(const view<void>& of, const view_slots&, int64_t) override {
     own_->activate(of.name);
     return {};
   }

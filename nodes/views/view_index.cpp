@@ -20,6 +20,7 @@ namespace {
 constexpr const char* index_cursors_row = "C";
 constexpr const char* index_epoch_row = "E";
 constexpr const char* index_newest_row = "N";
+constexpr const char* index_slots_row = "S";
 constexpr const char* index_view_rows = "V";
 
 constexpr std::size_t max_listed_problems = 10;
@@ -31,19 +32,6 @@ std::vector<std::string> kinds_of_view(std::string_view name) {
       out.push_back(source->kind + '/');
   std::ranges::sort(out);
   return out;
-}
-
-/// A deletion or an erasure changes an entity without any event.
-bool can_change_rows(const detail::view_source& source, const Record* record) {
-  if (!record || source.rows_of_records || record->ends_entity() || actors::is_redaction(*record))
-    return true;
-  try {
-    return std::ranges::any_of(record->event(), [&accepts = source.changed_by.accepts](auto& x) {
-      return !accepts || accepts(x);
-    });
-  } catch (...) {
-    return true;
-  }
 }
 
 refusal views_not_saved(const storage::storage_error& why) {
@@ -70,10 +58,12 @@ view_index::view_index(view_index_setup setup, std::unique_ptr<storage::store> s
                  add(std::string{key.substr(1)});
                  return true;
                });
+  held_ = table_->find(index_slots_row).transform(decoded_slots).value_or(all_view_slots());
   load();
 }
 
 void view_index::load() {
+  store_slots(held_);
   const auto value_of = [this](const std::string& key) { return table_->find(key).value_or(""); };
   epoch_ = std::max(epoch_, stored_field_reader{value_of(index_epoch_row)}.number());
   begin_epoch();
@@ -86,16 +76,17 @@ void view_index::load() {
   for (auto* x : order_) {
     const auto saved = value_of(index_view_rows + x->stored.name());
     stored_field_reader fields{saved};
-    const bool is_same = fields.number() == x->stored.version() && !x->kinds.empty();
+    const bool is_same = fields.number() == saved_version(*x) && !x->kinds.empty();
     x->is_building = (!is_same || fields.number() != 0) && !x->stored.is_on_demand();
     begin_scan(*x, is_same && fields.number() == 0 ? scan_need::precaution : scan_need::required);
+    begin_sweep(*x);
   }
 }
 
 void view_index::reset(const std::function<std::unique_ptr<storage::store>()>& open) {
   const lock guard{mutex_};
   table_.emplace(open());
-  ++resets_;
+  changed_in_.fill(++generation_);
   ++scans_begun_;
   load();
 }
@@ -156,9 +147,14 @@ void view_index::begin_scan(kept_view& x, scan_need need) {
     setup_.on_change(x.stored.name(), {});
 }
 
+/// Release 0.4.0 knows no slots, and must not take a part of a view for the whole.
+uint64_t view_index::saved_version(const kept_view& x) const {
+  return x.stored.version() + (holds_all_ ? 0 : 1);
+}
+
 void view_index::store_view(const kept_view& x) {
   table_->set(index_view_rows + x.stored.name(),
-              stored_fields(x.kinds.empty() ? 0 : x.stored.version(), x.is_building,
+              stored_fields(x.kinds.empty() ? 0 : saved_version(x), x.is_building,
                             x.scan == scan_need::required));
 }
 
@@ -167,13 +163,19 @@ void view_index::end_build(kept_view& x) {
     store_view(x);
 }
 
-std::set<std::string> view_index::kinds() {
+std::vector<std::string> view_index::held_views() {
   const lock guard{mutex_};
-  std::set<std::string> all;
+  std::vector<std::string> out;
   for (const auto* x : order_)
-    for (const auto& kind : x->kinds)
-      all.emplace(kind_of(kind));
-  return all;
+    if (!x->kinds.empty() && holds_any(*x))
+      out.push_back(x->stored.name());
+  return out;
+}
+
+void view_index::store_slots(const view_slots& slots) {
+  held_ = slots;
+  holds_all_ = slots.all();
+  table_->set(index_slots_row, holds_all_ ? std::nullopt : std::optional{encoded_slots(slots)});
 }
 
 void view_index::activate(std::string_view name) {
@@ -205,6 +207,11 @@ bool view_index::note_record(const std::string& address, uint64_t position, cons
     if (source->kind != kind || named(source->of.name).kinds.empty())
       continue;
     auto& x = named(source->of.name);
+    if (!holds(x, address)) {
+      if (setup_.on_change && can_change_rows(*source, record))
+        setup_.on_change(x.stored.name(), x.stored.group_of(address));
+      continue;
+    }
     const auto saved = table_->find(x.stored.mark_key(address));
     if (!saved && !can_change_rows(*source, record) && x.stored.has_events(*table_, address))
       continue;
@@ -250,11 +257,15 @@ view_index::cursors view_index::noted_cursors() {
 
 // -- reading --------------------------------------------------------------------------------------
 
-view_index::done view_index::read(std::string_view name, uint64_t ticket,
+view_index::done view_index::read(std::string_view name, const ticket& issued,
+                                  const view_slots& slots,
                                   const std::function<void(const stored_view&, row_table&)>& use) {
   const lock guard{mutex_};
   use(named(name).stored, *table_);
-  if (ticket != resets_ || table_->blocks().failure())
+  auto is_valid = includes(issued.slots, slots);
+  for (uint32_t i = 0; issued.generation != generation_ && i < view_slot_count; ++i)
+    is_valid = is_valid && (!slots[i] || changed_in_.at(i) <= issued.generation);
+  if (!is_valid || table_->blocks().failure())
     return tl::unexpected{views_unavailable()};
   return {};
 }
@@ -268,6 +279,10 @@ view_status view_index::status_of(const kept_view& x) {
                   table_->count(x.stored.unreadable())};
   if (x.kinds.empty() || x.is_building)
     out.stage = x.kinds.empty() ? "unused" : "building";
+  if (!holds_any(x))
+    out.stage = "elsewhere";
+  const auto slots = x.stored.slots();
+  out.percent_held = static_cast<uint32_t>(100 * (held_ & slots).count() / slots.count());
   table_->scan(x.stored.unreadable(), [&](std::string_view key, std::string_view why) {
     out.problems.push_back(x.stored.address_in(key).append(": ").append(why));
     return out.problems.size() < max_listed_problems;
@@ -345,6 +360,10 @@ view_index::done view_index::move_to(std::unique_ptr<storage::store> target) {
                          : catch_up(guard, *x, {}, scan_need::none, no_view_deadline);
         !updated)
       return updated;
+  // No erasure reaches the rows of slots that were given up. The lock is kept from here on.
+  for (auto* x : order_)
+    while (sweep_page(*x)) {
+    }
   while (table_->has_unsaved_changes())
     if (const auto written = table_->save_step(); !written)
       return tl::unexpected{views_not_saved(written.error())};

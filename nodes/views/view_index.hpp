@@ -5,6 +5,7 @@
 #include "nodes/views/stored_view.hpp"
 #include "nodes/views/view_status.hpp"
 
+#include <array>
 #include <atomic>
 #include <condition_variable>
 #include <mutex>
@@ -33,7 +34,7 @@ struct view_index_setup {
   const storage::store& entities;
   /// Waits until `entities` has a committed record, and returns whether it does.
   std::function<bool(const std::string& address, uint64_t position)> wait_for = {};
-  /// See `front::view_keeper::observer`.
+  /// See `front::view_observer`.
   std::function<void(std::string_view name, std::string_view group)> on_change = {};
   /// If there are any, other entities are ignored, so their partitions need not answer.
   std::set<std::string> only = {};
@@ -45,6 +46,12 @@ public:
   using done = tl::expected<void, refusal>;
   /// The last entry that has been noted in the log of each partition.
   using cursors = std::map<uint32_t, uint64_t>;
+
+  /// What `refresh` has brought up to date.
+  struct ticket {
+    uint64_t generation = 0;
+    view_slots slots = {};
+  };
 
   /// Continues with the rows that `saved` has.
   view_index(view_index_setup setup, std::unique_ptr<storage::store> saved);
@@ -64,8 +71,14 @@ public:
 
   // -- changes ------------------------------------------------------------------------------------
 
-  /// The kinds whose records must be noted.
-  std::set<std::string> kinds();
+  /// The active views of which it holds any slot. Their entities' records must be noted.
+  std::vector<std::string> held_views();
+
+  /// Builds only these slots from now on, and removes the rows of the others in the background. At
+  /// first it holds those that it held when it was saved, or all. The store must have all records
+  /// that will not be noted.
+  void hold(const view_slots& slots);
+  view_slots held();
 
   /// Starts to keep a lazy view. The store must have all records that will not be noted.
   void activate(std::string_view name);
@@ -85,12 +98,13 @@ public:
 
   // -- reading ------------------------------------------------------------------------------------
 
-  /// Applies all that has been noted so far to a view, or to a group. Returns a ticket for `read`.
-  tl::expected<uint64_t, refusal> refresh(std::string_view name, const view_scope& scope,
-                                          int64_t deadline_ms);
+  /// Applies all that has been noted so far to the held part of a view, or to a group.
+  tl::expected<ticket, refusal> refresh(std::string_view name, const view_scope& scope,
+                                        int64_t deadline_ms);
 
-  /// Calls `use` under the lock. Fails if the rows have been reset since the ticket was issued.
-  done read(std::string_view name, uint64_t ticket,
+  /// Calls `use` under the lock. Fails unless `slots` have been held, without a reset, since the
+  /// ticket was issued.
+  done read(std::string_view name, const ticket& issued, const view_slots& slots,
             const std::function<void(const stored_view&, row_table&)>& use);
 
   std::vector<view_status> status();
@@ -130,6 +144,9 @@ private:
     /// How far the scan has come, and the groups that readers have scanned ahead of it.
     std::string scanned_to = {};
     std::set<std::string> scanned_groups = {};
+    /// The entities and the marks that have yet to be checked for slots that are no longer held.
+    key_range unswept_entities = {};
+    key_range unswept_marks = {};
     /// The mark after which `work` continues.
     std::string worked_to = {};
     /// False if `work` need not look at the marks.
@@ -154,6 +171,14 @@ private:
   class claim;
 
   kept_view& named(std::string_view name) { return views_.find(name)->second; }
+  bool holds(const kept_view& x, std::string_view address) const {
+    return holds_all_ || held_[x.stored.slot_of(address)];
+  }
+  bool holds_any(const kept_view& x) const { return (held_ & x.stored.slots()).any(); }
+  uint64_t saved_version(const kept_view& x) const;
+  void store_slots(const view_slots& slots);
+  void begin_sweep(kept_view& x) const;
+  bool sweep_page(kept_view& x);
   void load();
   void begin_epoch();
   void begin_scan(kept_view& x, scan_need need);
@@ -198,7 +223,12 @@ private:
   cursors cursors_;
   /// What was read from the entities in an earlier epoch is discarded.
   uint64_t epoch_ = 0;
-  uint64_t resets_ = 0;
+  view_slots held_;
+  bool holds_all_ = true;
+  /// Grows with each reset and each change of `held_`.
+  uint64_t generation_ = 0;
+  /// By slot, the generation in which it was last reset, gained or given up.
+  std::array<uint64_t, view_slot_count> changed_in_{};
 };
 
 } // namespace touchline::nodes

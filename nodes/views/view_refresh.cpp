@@ -8,6 +8,7 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
+#include <thread>
 
 namespace touchline::nodes {
 
@@ -108,7 +109,9 @@ view_index::done view_index::wait_for_turn(lock& guard, const std::string& task,
 tl::expected<std::string, refusal> view_index::scan_page(lock& guard, kept_view& x,
                                                          const std::string& prefix,
                                                          const std::string& after, bool marks_new) {
-  const auto prefixes = prefix.empty() ? x.kinds : std::vector{prefix};
+  auto prefixes = prefix.empty() ? x.kinds : std::vector{prefix};
+  if (!holds_any(x))
+    prefixes.clear();
   const auto stored = [&] {
     const claim working{*this, guard, x.stored.name() + ' ' + prefix};
     return next_stored_entities(setup_, prefixes, after);
@@ -124,6 +127,8 @@ tl::expected<std::string, refusal> view_index::scan_page(lock& guard, kept_view&
     for (const auto& [address, position] : list) {
       if (!last.empty() && address > last)
         break;
+      if (!holds(x, address))
+        continue;
       // The prefix of a group also matches the groups with longer names.
       if (&list != &known && !prefix.empty()
           && x.stored.group_of(address) != prefix.substr(prefix.find('/') + 1))
@@ -218,9 +223,9 @@ view_index::done view_index::update(lock& guard, kept_view& x, const std::string
       if (const auto found = stale_mark::parse(*bytes);
           found.epoch == epoch_ && found.position > newest.position)
         newest = found;
-      marked.push_back(
-        {each, each->kinds.empty() ? nullptr : find_view(each->stored.name(), kind_of(address)),
-         std::move(*bytes)});
+      const bool has_rows = !each->kinds.empty() && holds(*each, address);
+      marked.push_back({each, has_rows ? find_view(each->stored.name(), kind_of(address)) : nullptr,
+                        std::move(*bytes)});
     }
   }
   const auto epoch = epoch_;
@@ -313,8 +318,9 @@ view_index::done view_index::update_known(lock& guard, kept_view& x) {
   return epoch == epoch_ ? out : tl::unexpected{views_unavailable()};
 }
 
-tl::expected<uint64_t, refusal> view_index::refresh(std::string_view name, const view_scope& scope,
-                                                    int64_t deadline_ms) {
+tl::expected<view_index::ticket, refusal> view_index::refresh(std::string_view name,
+                                                              const view_scope& scope,
+                                                              int64_t deadline_ms) {
   lock guard{mutex_};
   auto& x = named(name);
   // A long build must not occupy all threads of a pool.
@@ -329,12 +335,21 @@ tl::expected<uint64_t, refusal> view_index::refresh(std::string_view name, const
   }
   if (!updated)
     return tl::unexpected{is_late ? view_is_behind(status_of(x)) : updated.error()};
-  return resets_;
+  return ticket{generation_, held_};
 }
 
 bool view_index::work(int64_t until_ms) {
   lock guard{mutex_};
   auto has_failed = false;
+  for (auto* x : order_)
+    while (make_room(guard, 1) && sweep_page(*x)) {
+      // Readers get their turn.
+      guard.unlock();
+      std::this_thread::yield();
+      guard.lock();
+      if (view_time_ms() >= until_ms)
+        return true;
+    }
   // All scans come first, so that an entity is read once for all its views.
   for (auto* x : order_)
     while (x->scan != scan_need::none && !x->stored.is_on_demand() && !has_failed) {

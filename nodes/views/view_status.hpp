@@ -9,8 +9,8 @@ namespace touchline::nodes {
 
 struct view_status {
   std::string name;
-  /// "ready"; "building"; "checking", after a start or a gap in the logs; or "unused", for a lazy
-  /// view that has not been read.
+  /// "ready"; "building"; "checking", after a start or a gap in the logs; "unused", for a lazy view
+  /// that has not been read; or "elsewhere", for a view that only other gateways build.
   std::string stage;
   uint64_t rows = 0;
   uint64_t entities = 0;
@@ -19,6 +19,8 @@ struct view_status {
   /// Entities whose rows are missing, and "ADDRESS: reason" for the first ten.
   uint64_t unreadable = 0;
   std::vector<std::string> problems = {};
+  /// This gateway's share of the view's slots. The figures above cover only those.
+  uint32_t percent_held = 100;
 };
 
 } // namespace touchline::nodes

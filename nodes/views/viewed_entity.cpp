@@ -1,5 +1,6 @@
 #include "nodes/views/viewed_entity.hpp"
 
+#include "actors/runtime/entities/redaction_editor.hpp"
 #include "actors/runtime/partitions/storage_refusal.hpp"
 #include "actors/runtime/supervision/handler_guard.hpp"
 #include "messages/runtime/record.pb.h"
@@ -7,6 +8,8 @@
 #include "nodes/records/whole_stream.hpp"
 
 #include <fmt/format.h>
+
+#include <algorithm>
 
 namespace touchline::nodes {
 
@@ -60,6 +63,22 @@ tl::expected<derived_rows, refusal> derive_guarded(
 }
 
 } // namespace
+
+bool removes_data(const Record& record) {
+  return record.ends_entity() || actors::is_redaction(record);
+}
+
+bool can_change_rows(const detail::view_source& source, const Record* record) {
+  if (!record || source.rows_of_records || removes_data(*record))
+    return true;
+  try {
+    return std::ranges::any_of(record->event(), [&accepts = source.changed_by.accepts](auto& x) {
+      return !accepts || accepts(x);
+    });
+  } catch (...) {
+    return true;
+  }
+}
 
 std::string_view view_group_of(const view<void>& of, std::string_view address) {
   return of.group_of ? of.group_of(address.substr(address.find('/') + 1)) : std::string_view{};

@@ -7,6 +7,10 @@
 #include <memory>
 #include <string>
 
+namespace touchline {
+class Record;
+} // namespace touchline
+
 namespace touchline::nodes {
 
 /// An entity whose rows exceed one of these limits counts as unreadable.
@@ -25,6 +29,12 @@ struct derived_rows {
 
 /// The group of an entity; empty in a view without groups.
 std::string_view view_group_of(const view<void>& of, std::string_view address);
+
+/// Whether a record deletes or redacts its entity, which changes it without any event.
+bool removes_data(const Record& record);
+
+/// Whether a record can change an entity's rows. Null stands for one that cannot be parsed.
+bool can_change_rows(const detail::view_source& source, const Record* record);
 
 class viewed_entity {
 public:

@@ -3,6 +3,7 @@
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "server/shared/formats/kick_off.hpp"
+#include "server/shared/reads/privacy_facts.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -61,6 +62,10 @@ std::optional<std::string> league_message_rules::flow_begun_by(uint32_t message,
   return message == number_of<FixtureListGenerate>
            ? nodes::message_rules::flow_begun_by(message, is_from_entity)
            : std::nullopt;
+}
+
+bool league_message_rules::may_change_lookups(std::string_view kind, const Record& record) const {
+  return may_change_privacy(kind, record);
 }
 
 } // namespace touchline::server

@@ -15,6 +15,7 @@ public:
   std::optional<nodes::field_mistake> check(
     const google::protobuf::Message& message) const override;
   std::optional<std::string> flow_begun_by(uint32_t message, bool is_from_entity) const override;
+  bool may_change_lookups(std::string_view kind, const Record& record) const override;
 };
 
 } // namespace touchline::server

@@ -4,11 +4,10 @@
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 
-#include <spdlog/fmt/fmt.h>
-
 #include <algorithm>
 #include <cstring>
 #include <map>
+#include <set>
 
 namespace touchline::server {
 
@@ -25,14 +24,7 @@ public:
   }
 
   tl::expected<SearchResults, refusal> run() {
-    // Every league is needed, and updating the whole view is quicker than one league at a time.
-    if (const auto updated = leagues_.views().find(league_view, {}); !updated)
-      return tl::unexpected{updated.error()};
-    leagues_.each({}, [this](const shared_league& x) {
-      if (!x->divisions.empty())
-        search_league(x);
-      return true;
-    });
+    leagues_.search([this](search_index& index) { search_in(index); });
     if (const auto& failure = leagues_.failure())
       return tl::unexpected{*failure};
     SearchResults out;
@@ -64,11 +56,50 @@ private:
     return std::strstr(words.c_str(), word.c_str()) != nullptr;
   }
 
-  void search_league(const shared_league& x) {
+  void search_in(search_index& index) {
+    for (const auto& key : leagues_.own_leagues())
+      if (const auto own = leagues_.find(key)) {
+        add_league(own);
+        add_teams_and_members(own);
+      }
+    index.find_leagues(words_, leagues_.audiences(), after_,
+                       [this](const shared_league& x, const std::string& position) {
+                         add_league(x);
+                         return !is_after_page(position);
+                       });
+    index.find_teams(words_, leagues_.audiences(),
+                     [this](const shared_league& x, const std::string& position) {
+                       if (is_after_page(position))
+                         return false;
+                       add_teams_and_members(x);
+                       return true;
+                     });
+  }
+
+  hit hit_in(const shared_league& x) {
     const auto joined = x->shown_as() == x->pyramid ? nullptr : leagues_.find(x->shown_as());
-    hit found{x, joined ? joined : x};
-    if (!joined && std::ranges::all_of(words_, std::bind_front(has_word, std::cref(x->words))))
-      keep(fmt::format("league{},{}", x->words, x->pyramid), found);
+    return {x, joined ? joined : x};
+  }
+
+  void add_league(const shared_league& x) {
+    if (x->divisions.empty()
+        || !std::ranges::all_of(words_, std::bind_front(has_word, std::cref(x->words))))
+      return;
+    if (const auto found = hit_in(x); found.shown == x)
+      keep(search_order(*x), found);
+  }
+
+  void add_teams_and_members(const shared_league& x) {
+    add_teams(x);
+    for (const auto& key : x->related)
+      if (const auto member = leagues_.find(key))
+        add_teams(member);
+  }
+
+  void add_teams(const shared_league& x) {
+    if (!searched_.insert(x->pyramid).second)
+      return;
+    auto found = hit_in(x);
     const auto is_in_league = [&](const std::string& word) {
       return has_word(x->team_text, word) || has_word(found.shown->words, word)
              || std::ranges::any_of(x->divisions,
@@ -81,8 +112,7 @@ private:
       found.team = &team;
       order.assign("team").append(x->text(team.words, team.club_words));
       if (!is_after_page(order) && matches_team(found))
-        keep(fmt::format("{},{},{},{}", order, x->words, x->pyramid, x->text(team.key, team.end)),
-             found);
+        keep(search_order(*x, team), found);
     }
   }
 
@@ -105,8 +135,6 @@ private:
     return hits_.size() > search_page_size && order > hits_.rbegin()->first;
   }
 
-  /// `order` is unique, and sorts leagues before teams, and both by name: a comma sorts before a
-  /// hyphen, and both before every letter and digit. It is also the cursor.
   void keep(std::string order, const hit& x) {
     if (order <= after_ || is_after_page(order))
       return;
@@ -144,6 +172,8 @@ private:
   directory_reader& leagues_;
   const std::string after_;
   std::vector<std::string> words_;
+  /// The leagues whose teams have been searched.
+  std::set<std::string> searched_;
   /// One more than a page, to tell whether there is another.
   std::map<std::string, hit> hits_;
 };

@@ -9,15 +9,22 @@ const colours = { ready: 'good', building: 'under-way', checking: 'under-way' };
 /** @type {(name: string, count: number) => any[]} */
 const figure = (name, count) => [dt({}, name), dd({}, number(count))];
 
+/** @type {Record<string, string>} */
+const withoutFigures = {
+  unused: 'This view is built when it is first read.',
+  elsewhere: 'Other gateways build this view.'
+};
+
 /** @param {Api.ClusterViews['views'][number]} view */
-const viewCard = ({ name, stage, rows, entities, pending, unreadable, problems }) =>
+const viewCard = ({ name, stage, rows, entities, pending, unreadable, problems, percent_held: share }) =>
   section(
     { key: name, class: unreadable ? 'card sick' : 'card' },
     div({ class: 'node-head' }, h2({ class: 'address' }, name), badge(stage, colours[stage])),
-    stage === 'unused'
-      ? p({ class: 'quiet' }, 'This view is built when it is first read.')
+    stage in withoutFigures
+      ? p({ class: 'quiet' }, withoutFigures[stage])
       : dl(
           { class: 'facts' },
+          share < 100 && [dt({}, 'Built here'), dd({}, `${share}%`)],
           figure('Rows', rows),
           figure('Entities read', entities),
           figure('Waiting to be read', pending),
@@ -30,7 +37,10 @@ export function ViewsPage() {
   const source = read('/v1/cluster/views');
   return div(
     { class: 'views' },
-    p({ class: 'quiet' }, 'Each gateway builds its own views. These belong to the one that served this page.'),
+    p(
+      { class: 'quiet' },
+      'These are the views of the gateway that served this page. More than three gateways divide the views among them.'
+    ),
     instead(source, 'the views', 6) ?? div({ class: 'nodes' }, ...source.data.views.map(viewCard))
   );
 }

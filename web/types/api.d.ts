@@ -595,6 +595,7 @@ declare namespace Api {
             entities: number;
             name: string;
             pending: number;
+            percent_held: number;
             problems: string[];
             rows: number;
             stage: string;

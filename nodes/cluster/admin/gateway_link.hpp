@@ -1,4 +1,4 @@
-// Where a node finds the gateway in its process.
+// Where a node finds the gateway in its process, and that gateway the other nodes.
 #pragma once
 
 #include <caf/actor.hpp>
@@ -6,9 +6,20 @@
 #include <atomic>
 #include <cstdint>
 #include <mutex>
+#include <optional>
 #include <utility>
+#include <vector>
 
 namespace touchline::cluster {
+
+/// Another node of the cluster.
+struct gateway_peer {
+  uint32_t node = 0;
+  /// See `News.gateway_build`. Nothing while the node is not connected, or has yet to say.
+  std::optional<uint64_t> build = {};
+  /// Takes a `peer_request`. Null while there is none.
+  caf::actor connection = {};
+};
 
 /// Thread safe.
 class gateway_link {
@@ -32,11 +43,22 @@ public:
     return actor_;
   }
 
+  void set_peers(std::vector<gateway_peer> all) {
+    const std::lock_guard guard{mutex_};
+    std::swap(peers_, all);
+  }
+
+  std::vector<gateway_peer> peers() const {
+    const std::lock_guard guard{mutex_};
+    return peers_;
+  }
+
 private:
   const uint32_t node_;
   std::atomic<bool> is_expected_ = false;
   mutable std::mutex mutex_;
   caf::actor actor_;
+  std::vector<gateway_peer> peers_;
 };
 
 } // namespace touchline::cluster

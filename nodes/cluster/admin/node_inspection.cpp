@@ -9,6 +9,7 @@
 #include "nodes/cluster/health/node_metrics.hpp"
 #include "nodes/cluster/membership/node_messages.hpp"
 #include "nodes/cluster/reads/replica_reads.hpp"
+#include "nodes/telemetry/shown_metrics.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -326,9 +327,15 @@ void node_inspection::tail(const TailQuery& query, const reply_callback& then) {
   auto close = [this, all, query, then] {
     if (--all->open > 0)
       return;
+    const auto cached = recent_.bytes();
+    recent_.expire(environment_->time->steady_ms());
     Reply reply;
     *reply.mutable_admin()->mutable_tail()
-      = read_tail(*environment_->store, query, all->committed, environment_->partitions);
+      = read_tail(*environment_->store, query, all->committed, environment_->partitions, &recent_);
+    if (cached != recent_.bytes())
+      nodes::show_gauge(self_->home_system(), "recent-entry-bytes",
+                        "Memory of the log entries that are cached for gateways and feeds.",
+                        recent_.bytes());
     then(std::move(reply));
   };
   for (auto partition : led()) {

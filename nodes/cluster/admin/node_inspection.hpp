@@ -8,6 +8,7 @@
 #include "nodes/cluster/admin/node_compaction.hpp"
 #include "nodes/cluster/cluster.pb.h"
 #include "nodes/cluster/node_environment.hpp"
+#include "nodes/cluster/reads/recent_entries.hpp"
 #include "nodes/records/state_replay.hpp"
 
 #include <caf/event_based_actor.hpp>
@@ -80,6 +81,7 @@ private:
   std::shared_ptr<node_environment> environment_;
   caf::actor node_;
   node_compaction compaction_;
+  recent_entries recent_;
   gateway_inspection gateways_{self_, environment_, node_};
 };
 

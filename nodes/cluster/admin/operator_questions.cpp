@@ -6,6 +6,7 @@
 #include "messages/runtime/address_pattern.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/cluster/admin/top_ranking.hpp"
+#include "nodes/cluster/reads/recent_entries.hpp"
 #include "nodes/cluster/reads/record_digests.hpp"
 #include "nodes/cluster/replicas/log_reach.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"
@@ -14,6 +15,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -176,6 +178,26 @@ ActorsPage merge_pages(const ActorsQuery& query, const std::vector<ActorsPage>& 
 
 namespace {
 
+/// Calls `use` for the records of a log entry whose addresses are wanted.
+template <class Filter, class Visitor>
+void visit_logged_records(uint32_t partition, uint64_t index, std::string_view entry,
+                          Filter is_wanted, Visitor use) {
+  storage::write_batch batch;
+  if (!append_frames(entry, batch))
+    return;
+  for (auto& operation : batch.operations()) {
+    if (operation.what != storage::write_batch::operation::verb::append)
+      continue;
+    auto key = batch.key(operation);
+    auto parts = storage::split_key(key);
+    if (parts.suffix.size() != storage::position_bytes || !is_wanted(parts.name))
+      continue;
+    if (auto record = storage::open_value(operation.where, key, batch.value(operation)))
+      use(logged_record{partition, index, parts.name, storage::read_big_endian(parts.suffix),
+                        *record});
+  }
+}
+
 /// The newest records that fit, with a count of those that had to go for them; or the oldest, when
 /// they are wanted in order.
 class tail_reader {
@@ -188,6 +210,12 @@ public:
         1, (query.limit() == 0 ? default_tail : std::min(query.limit(), max_tail)) / share)},
       max_bytes_{max_tail_bytes / share},
       out_{out} {}
+
+  /// Only takes the records that are selected. Both arguments must outlive it.
+  void select(const record_selection& selection, recent_entries& recent) {
+    selection_ = &selection;
+    recent_ = &recent;
+  }
 
   /// Adds what follows the cursor in the log of a partition to the batch. Call it once.
   void read(uint32_t partition, uint64_t committed) {
@@ -204,6 +232,11 @@ public:
     auto last = std::min(committed, seen + max_tail_entries);
     size_t bytes = 0;
     while (seen < last && bytes < max_tail_read_bytes && !is_full()) {
+      if (auto* known = recent_ ? recent_->find(partition, seen + 1) : nullptr) {
+        bytes += known->bytes;
+        take_selected(partition, ++seen, *known);
+        continue;
+      }
       std::vector<consensus::entry> entries;
       constexpr size_t piece_bytes = size_t{1} << 20;
       if (!read_entries(from_, group, seen + 1, last, piece_bytes, entries))
@@ -211,11 +244,10 @@ public:
       for (auto& entry : entries) {
         if (is_full())
           break;
-        ++seen;
-        if (entry.type != consensus::entry_type::command || !entry.data)
-          continue;
-        bytes += entry.data->size();
-        take(partition, seen, *entry.data);
+        const bool has_records = entry.type == consensus::entry_type::command && entry.data;
+        const auto data = has_records ? std::string_view{*entry.data} : std::string_view{};
+        bytes += data.size();
+        take_entry(partition, ++seen, data);
       }
     }
     auto& cursor = *out_.add_cursor();
@@ -243,32 +275,36 @@ private:
                || kind == actors::replacements::kind);
   }
 
-  void take(uint32_t partition, uint64_t index, std::string_view entry) {
-    storage::write_batch batch;
-    if (!append_frames(entry, batch))
-      return;
-    for (auto& operation : batch.operations()) {
-      if (operation.what != storage::write_batch::operation::verb::append)
-        continue;
-      auto key = batch.key(operation);
-      auto parts = storage::split_key(key);
-      if (parts.suffix.size() != storage::position_bytes || !is_wanted(parts.name))
-        continue;
-      auto record = storage::open_value(operation.where, key, batch.value(operation));
-      if (!record)
-        continue;
-      const logged_record x{partition, index, parts.name, storage::read_big_endian(parts.suffix),
-                            *record};
-      if (query_.digests() && query_.in_order()) {
-        digests_.add(x);
-        continue;
-      }
-      bytes_ += record->size();
-      newest_.push_back(x.copy());
-      while (!query_.in_order()
-             && (newest_.size() > limit_ || (bytes_ > max_bytes_ && newest_.size() > 1)))
-        drop_oldest();
-    }
+  void take_entry(uint32_t partition, uint64_t index, std::string_view entry) {
+    if (!recent_)
+      return visit_logged_records(partition, index, entry,
+                                  std::bind_front(&tail_reader::is_wanted, this),
+                                  std::bind_front(&tail_reader::take, this));
+    if (auto* known = recent_->find(partition, index))
+      return take_selected(partition, index, *known);
+    recent_entries::entry added{{}, entry.size()};
+    visit_logged_records(
+      partition, index, entry, [](std::string_view) { return true; },
+      [&added](const logged_record& x) {
+        added.records.push_back({std::string{x.address}, x.position, std::string{x.bytes}});
+      });
+    take_selected(partition, index, recent_->add(partition, index, std::move(added)));
+  }
+
+  void take_selected(uint32_t partition, uint64_t index, recent_entries::entry& entry) {
+    for (auto& x : entry.records)
+      if (selection_->includes(x) && is_wanted(x.address))
+        take({partition, index, x.address, x.position, x.bytes});
+  }
+
+  void take(const logged_record& x) {
+    if (query_.digests() && query_.in_order())
+      return digests_.add(x);
+    bytes_ += x.bytes.size();
+    newest_.push_back(x.copy());
+    while (!query_.in_order()
+           && (newest_.size() > limit_ || (bytes_ > max_bytes_ && newest_.size() > 1)))
+      drop_oldest();
   }
 
   void drop_oldest() {
@@ -279,6 +315,8 @@ private:
 
   const storage::store& from_;
   const TailQuery& query_;
+  const record_selection* selection_ = nullptr;
+  recent_entries* recent_ = nullptr;
   size_t limit_;
   size_t max_bytes_;
   std::deque<TailRecord> newest_;
@@ -290,8 +328,12 @@ private:
 } // namespace
 
 TailBatch read_tail(const storage::store& from, const TailQuery& query,
-                    const std::map<uint32_t, uint64_t>& committed, uint32_t partitions) {
+                    const std::map<uint32_t, uint64_t>& committed, uint32_t partitions,
+                    recent_entries* recent) {
   TailBatch out;
+  // A query without cursors only finds the ends of the logs.
+  const auto selection
+    = recent && !query.cursor().empty() ? record_selection::of(query, partitions) : std::nullopt;
   for (uint32_t i = 0; i < partitions; ++i) {
     auto led = committed.find(i);
     if (led == committed.end()) {
@@ -299,7 +341,10 @@ TailBatch read_tail(const storage::store& from, const TailQuery& query,
       continue;
     }
     // Each has its share, so that a busy one does not push out the others.
-    tail_reader{from, query, committed.size(), out}.read(i, led->second);
+    tail_reader reader{from, query, committed.size(), out};
+    if (selection)
+      reader.select(*selection, *recent);
+    reader.read(i, led->second);
   }
   return out;
 }

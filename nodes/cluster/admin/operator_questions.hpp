@@ -13,6 +13,8 @@
 
 namespace touchline::cluster {
 
+class recent_entries;
+
 /// Entities on a page, by default and at most.
 inline constexpr uint32_t default_page = 100;
 inline constexpr uint32_t max_page = 1'000;
@@ -54,9 +56,11 @@ ActorRow passive_row(const std::string& address, uint64_t position, uint32_t par
 ActorsPage merge_pages(const ActorsQuery& query, const std::vector<ActorsPage>& pages);
 
 /// What was committed in the partitions that a node leads, from their logs: `committed` has the
-/// commit index of each. Those that it leads not are named as missing.
+/// commit index of each. Those that it leads not are named as missing. Without `recent`, the
+/// query's selection is ignored.
 TailBatch read_tail(const storage::store& from, const TailQuery& query,
-                    const std::map<uint32_t, uint64_t>& committed, uint32_t partitions);
+                    const std::map<uint32_t, uint64_t>& committed, uint32_t partitions,
+                    recent_entries* recent = nullptr);
 
 /// The batches of several nodes as one, which goes on from the cursors of `query` where nobody
 /// spoke for a partition.

@@ -78,6 +78,7 @@ void node_actor::on_exit() {
     send_exit(peer.connection, caf::exit_reason::user_shutdown);
   }
   peers_.clear();
+  environment_->gateway->set_peers({});
   relay_calls_.cancel_all();
   for (auto* helper : {&desk_, &gateway_desk_, &reader_, &background_reader_}) {
     send_exit(*helper, caf::exit_reason::user_shutdown);
@@ -107,6 +108,7 @@ void node_actor::tick() {
   settle_rivalries();
   watch_links();
   watch_pins();
+  tell_gateway_of_peers();
   if (directory_.compare_content(map_.replicas()))
     stand_apart();
   directory_.look_around(map_, [this](uint32_t partition) { return leaders_[partition].node; });

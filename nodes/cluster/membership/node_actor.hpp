@@ -41,6 +41,8 @@ private:
     uint64_t map_version = 0;
     /// 0 until its gossip arrives.
     uint32_t runtime_revision = 0;
+    /// See `News.gateway_build`.
+    uint64_t gateway_build = 0;
     /// Whether it belongs to a cluster already, when it is a node.
     bool in_cluster = false;
     int64_t told_ms = 0;
@@ -107,6 +109,7 @@ private:
   void take_news(const news_input& x);
   News news_for(const known_peer& peer) const;
   void spread_news(bool everything);
+  void tell_gateway_of_peers() const;
 
   // -- node_links.cpp -----------------------------------------------------------------------------
 

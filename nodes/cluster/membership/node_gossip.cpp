@@ -3,8 +3,10 @@
 
 #include "nodes/cluster/health/clock_watch.hpp"
 #include "nodes/cluster/membership/map_revisions.hpp"
+#include "nodes/views/view_slots.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 namespace touchline::cluster {
@@ -27,6 +29,8 @@ void node_actor::take_news(const news_input& x) {
     return turn_away(*peer, "it was built with an older Touchline release, but the cluster has "
                             "finished upgrading; install the new build on it");
   handlers_.hear(x.news);
+  if (x.news.time_ms() != 0)
+    peer->gateway_build = x.news.gateway_build();
   peer->map_version = x.news.map_version();
   peer->in_cluster = peer->in_cluster || x.news.map_version() > 0;
   // The peer may have missed the gossip that was sent during the handshake.
@@ -62,6 +66,8 @@ News node_actor::news_for(const known_peer& peer) const {
       leader->set_node(leaders_[i].node);
     }
   if (peer.who.node != 0) {
+    if (environment_->gateway->is_expected())
+      news.set_gateway_build(nodes::view_build());
     directory_.introduce(news);
     handlers_.introduce(news);
   }
@@ -88,6 +94,24 @@ void node_actor::spread_news(bool everything) {
     peer.told_ms = now;
     send(peer.connection, news_output{news_for(peer).SerializeAsString()});
   }
+}
+
+void node_actor::tell_gateway_of_peers() const {
+  // A node that has just started can gossip before it has set up its gateway.
+  constexpr int64_t start_ms = 3 * news_interval_ms;
+  if (environment_->alone)
+    return;
+  std::map<uint32_t, gateway_peer> all;
+  for (const auto& node : map_.node())
+    all[node.id()] = {node.id()};
+  for (const auto& x : peers_)
+    if (x.who.node != 0 && !x.waits) {
+      auto& peer = all[x.who.node] = {x.who.node, {}, x.connection};
+      if (x.gateway_build != 0 || now_ms() - x.since_ms > start_ms)
+        peer.build = x.gateway_build;
+    }
+  all.erase(environment_->self.id());
+  environment_->gateway->set_peers(all | std::views::values | std::ranges::to<std::vector>());
 }
 
 } // namespace touchline::cluster

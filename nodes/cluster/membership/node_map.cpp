@@ -100,6 +100,7 @@ bool node_actor::can_read_schema(const ClusterMap& map) {
 }
 
 void node_actor::act_by_map() {
+  tell_gateway_of_peers();
   if (environment_->replica_reader)
     send(environment_->replica_reader, map_);
   // The higher id calls the lower. But nobody finds a node that has moved until the map says where.

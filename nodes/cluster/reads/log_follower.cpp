@@ -44,6 +44,8 @@ log_follower::log_follower(tail_function tail, const log_filter& filter, const l
   query_.set_limit(filter.limit == 0 ? max_tail : std::min(filter.limit, max_tail));
   query_.set_in_order(!filter.drops_oldest);
   query_.set_digests(filter.digests);
+  if (filter.selection)
+    *query_.mutable_selection() = *filter.selection;
   seek(from);
 }
 

@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -42,6 +43,8 @@ struct log_filter {
   bool drops_oldest = false;
   /// Digests will do instead of whole records.
   bool digests = false;
+  /// Leaders may leave out the records that this does not select.
+  std::optional<TailSelection> selection = {};
 };
 
 /// The result of one poll.

@@ -1,6 +1,8 @@
 #include "nodes/command_line/serving/feed_worker.hpp"
 
 #include "actors/runtime/subscriptions/feed.hpp"
+#include "actors/runtime/subscriptions/subscription_list.hpp"
+#include "nodes/cluster/reads/record_selection.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/subscriptions/stored_feed.hpp"
 
@@ -9,6 +11,8 @@
 
 #include <algorithm>
 #include <chrono>
+#include <functional>
+#include <ranges>
 
 namespace touchline::nodes {
 
@@ -16,6 +20,12 @@ namespace {
 
 constexpr std::chrono::milliseconds feed_look_interval{250};
 constexpr int64_t longest_feed_retry_ms = 2'000;
+
+/// Before runtime revision 5, the node that leads the list of feeds collects all of them.
+bool divides_feeds(const actors::router& routes) {
+  constexpr uint32_t first_revision = 5;
+  return routes.revisions().runtime >= first_revision;
+}
 
 } // namespace
 
@@ -35,12 +45,10 @@ feed_worker::feed_worker(task_host host)
     thread_{feed_look_interval, [this] { look(); }} {}
 
 void feed_worker::look() {
-  if (!has_work()) {
+  if (!may_have_work()) {
     retries_.clear();
-    if (collector_) {
-      collector_.reset();
-      show_lags();
-    }
+    stop_collecting();
+    access_.reset();
     return;
   }
   if (!retries_.may_try())
@@ -50,35 +58,94 @@ void feed_worker::look() {
     retries_.record({}, "collecting events for subscriptions", done);
 }
 
-bool feed_worker::has_work() {
-  const std::string address{actors::wanted_feeds_address};
+bool feed_worker::leads(uint32_t partition) const {
+  return static_cast<bool>(host_.runtime.routes().here(partition));
+}
+
+bool feed_worker::leads_list_of_feeds() const {
+  return leads(host_.runtime.routes().index_of(actors::wanted_feeds_address));
+}
+
+bool feed_worker::may_have_work() const {
   const auto& routes = host_.runtime.routes();
-  if (!routes.here(routes.index_of(address)) || !routes.suspension().empty())
+  if (!routes.suspension().empty()
+      || std::ranges::none_of(std::views::iota(0U, routes.partitions()),
+                              std::bind_front(&feed_worker::leads, this)))
     return false;
-  const auto position = host_.runtime.store().last_position(address).value_or(wanted_position_);
+  if (leads_list_of_feeds())
+    return true;
+  const auto lists
+    = host_.runtime.store().addresses(std::string{actors::subscription_list::kind} + '/', {}, 1);
+  return divides_feeds(routes) && lists && !lists->empty();
+}
+
+/// While the list cannot be read, the last one is used.
+tl::expected<void, refusal> feed_worker::read_wanted() {
+  const std::string address{actors::wanted_feeds_address};
+  const bool is_here = leads_list_of_feeds();
+  if (!is_here)
+    if (auto connected = connect(); !connected)
+      return connected;
+  if (!is_here && access_->partition_without_leader())
+    return {};
+  const auto& from = is_here ? host_.runtime.store() : access_->store();
+  const auto position = from.last_position(address).value_or(wanted_position_);
   if (position != wanted_position_)
-    if (auto state = read_state_of<WantedFeeds>(host_.runtime.store(), address)) {
+    if (auto state = read_state_of<WantedFeeds>(from, address)) {
       wanted_ = std::move(*state);
       wanted_position_ = position;
     }
-  return !wanted_.feeds().empty();
+  return {};
+}
+
+tl::expected<void, refusal> feed_worker::connect() {
+  if (access_)
+    return {};
+  return host_.connect([this] { return thread_.is_ending(); }).map([this](auto&& opened) {
+    access_ = std::forward<decltype(opened)>(opened);
+  });
+}
+
+WantedFeeds feed_worker::own_feeds() const {
+  const auto& routes = host_.runtime.routes();
+  const bool is_divided = divides_feeds(routes);
+  WantedFeeds out;
+  for (const auto& key : wanted_.feeds())
+    if (is_divided ? leads(cluster::collecting_partition(key, routes.partitions()))
+                   : leads_list_of_feeds())
+      out.add_feeds(key);
+  return out;
+}
+
+void feed_worker::stop_collecting() {
+  if (!collector_)
+    return;
+  collector_.reset();
+  show_lags();
 }
 
 tl::expected<void, refusal> feed_worker::collect() {
-  if (!collector_) {
-    auto access = host_.connect([this] { return thread_.is_ending(); });
-    if (!access)
-      return tl::unexpected{std::move(access.error())};
-    collector_.emplace(std::move(*access));
-  }
   for (;;) {
+    if (auto read = read_wanted(); !read)
+      return read;
+    const auto own = own_feeds();
+    if (own.feeds().empty()) {
+      stop_collecting();
+      if (leads_list_of_feeds())
+        access_.reset();
+      return {};
+    }
+    if (auto connected = connect(); !connected)
+      return connected;
+    if (!collector_)
+      collector_.emplace(access_);
     const auto scans_before = collector_->scans();
-    const auto has_more = collector_->collect(wanted_);
+    const auto has_more = collector_->collect(own);
     scans_->inc(static_cast<int64_t>(collector_->scans() - scans_before));
     if (!has_more)
       return tl::unexpected{has_more.error()};
     show_lags();
-    if (!*has_more || thread_.is_ending() || !has_work())
+    if (!*has_more || thread_.is_ending() || !may_have_work())
       return {};
   }
 }

@@ -1,4 +1,4 @@
-// Runs the feed collector on the node that leads the list of feeds, and reports subscriptions' lag.
+// Collects the feeds whose subscriptions this node leads, and reports the subscriptions' lag.
 #pragma once
 
 #include "nodes/access/periodic_thread.hpp"
@@ -21,15 +21,21 @@ namespace touchline::nodes {
 /// series without labels, which shows the greatest lag among them.
 inline constexpr size_t max_lag_series = 2'000;
 
-/// Runs on its own thread until it is destroyed. Without subscriptions it only checks one position
-/// in the node's own store.
+/// Runs on its own thread until it is destroyed. Without subscriptions it only looks for them in
+/// the node's own store.
 class feed_worker {
 public:
   explicit feed_worker(task_host host);
 
 private:
   void look();
-  bool has_work();
+  bool leads(uint32_t partition) const;
+  bool leads_list_of_feeds() const;
+  bool may_have_work() const;
+  tl::expected<void, refusal> read_wanted();
+  tl::expected<void, refusal> connect();
+  WantedFeeds own_feeds() const;
+  void stop_collecting();
   tl::expected<void, refusal> collect();
   void show_lags();
   caf::telemetry::int_gauge* lag_series(const std::string& feed, const std::string& name);
@@ -43,6 +49,8 @@ private:
   WantedFeeds wanted_;
   /// The position of its stream at which `wanted_` was read.
   uint64_t wanted_position_ = 0;
+  /// Null until the node needs to read from others.
+  std::shared_ptr<league_access> access_;
   std::optional<feed_collector> collector_;
   periodic_thread thread_;
 };

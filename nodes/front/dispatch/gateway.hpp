@@ -69,7 +69,7 @@ struct gateway {
   /// Sends reads at a consistency level.
   read_client reader;
   gatekeeper tokens;
-  view_keeper views{access, around.views};
+  view_keeper views{access, around.views, around.node, around.link};
   query_pools queries{pools};
 };
 

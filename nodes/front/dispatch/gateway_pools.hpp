@@ -10,6 +10,9 @@
 
 namespace touchline::front {
 
+/// Reads of views that a gateway answers for others at the same time.
+inline constexpr std::size_t max_slot_read_threads = 32;
+
 /// Owns all pools of a gateway, and their queues. Other parts of the gateway and of the application
 /// add their queues before the first request, and must outlive `close`. Thread safe.
 struct gateway_pools {
@@ -21,7 +24,7 @@ struct gateway_pools {
   thread_pool tenants{"tenants"};
   /// Sign-ins and passwords.
   thread_pool accounts{"accounts"};
-  /// Privacy rules and quotas, which the jobs of all other pools may wait for.
+  /// Privacy rules, quotas and other gateways' views, which the jobs of all pools may wait for.
   thread_pool lookups{"lookups"};
   /// Only for `replica_client`.
   thread_pool replicas{"replicas"};
@@ -56,6 +59,10 @@ struct gateway_pools {
   job_queue& account_jobs = accounts.add_queue("accounts");
   /// Completing the email index takes a while, and must not delay sign-ins with user names.
   job_queue& email_lookups = accounts.add_queue("email-lookups");
+
+  /// Reads views for other gateways. Its jobs wait for no other queue.
+  job_queue& slot_reads
+    = lookups.add_queue("slot-reads", max_waiting_short_jobs, max_slot_read_threads);
 
   /// The queue with this name, or null. Those of `lookups` and `replicas` are not for requests.
   job_queue* find_queue(std::string_view name);

@@ -9,11 +9,13 @@
 #include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/cluster/peers/peer_messages.hpp"
 #include "nodes/cluster/peers/program_view.hpp"
+#include "nodes/cluster/reads/view_messages.hpp"
 #include "nodes/cluster/replicas/replica_messages.hpp"
 #include "nodes/front/dispatch/gateway_hooks.hpp"
 #include "nodes/front/events/event_hub.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/queries/query_dispatch.hpp"
+#include "nodes/views/view_slots.hpp"
 
 #include <caf/event_based_actor.hpp>
 #include <caf/scoped_actor.hpp>
@@ -38,6 +40,8 @@ cluster::Reply refusal_for_node(const refusal& why) {
 
 /// False if the sender is newer, and this version would ignore part of what it asks for.
 bool understands_request(const cluster::GatewayRequest& x) {
+  if (x.has_slot_read())
+    return x.slot_read().build() == nodes::view_build();
   if (x.has_view())
     return nodes::find_view(x.view().name()) != nullptr
            && (x.is_operator() || !cluster::is_view_for_operators(x.view().name()));
@@ -61,9 +65,7 @@ std::string row_without_secrets(const google::protobuf::Message& type, const std
 
 /// Blocks.
 cluster::Reply read_view_for_node(view_reader& views, const cluster::ViewRead& x) {
-  const view_range range{
-    view_key::from_bytes(x.prefix()), x.starts_with(), view_key::from_bytes(x.from()),
-    view_key::from_bytes(x.to()),     x.after(),       x.limit()};
+  const auto range = cluster::range_of(x);
   cluster::Reply reply;
   auto& out = *reply.mutable_gateway()->mutable_rows();
   if (x.counts()) {
@@ -72,17 +74,13 @@ cluster::Reply read_view_for_node(view_reader& views, const cluster::ViewRead& x
       return refusal_for_node(count.error());
     out.set_count(*count);
   } else {
-    const auto page = views.read_rows(x.name(), range);
+    auto page = views.read_rows(x.name(), range);
     if (!page)
       return refusal_for_node(page.error());
-    out.set_next(page->next);
+    out = cluster::rows_of(std::move(*page));
     const auto& type = *nodes::find_view(x.name())->row;
-    for (const auto& found : page->rows) {
-      auto& row = *out.add_row();
-      row.set_key(found.key);
-      row.set_value(row_without_secrets(type, found.value));
-      row.set_entity(found.entity);
-    }
+    for (auto& row : *out.mutable_row())
+      row.set_value(row_without_secrets(type, row.value()));
   }
   out.set_is_incomplete(views.is_incomplete());
   return reply;
@@ -137,6 +135,7 @@ void describe_views(const gateway& services, cluster::GatewayState& out) {
     entry.set_entities(x.entities);
     entry.set_pending(x.pending);
     entry.set_unreadable(x.unreadable);
+    entry.set_percent_held(x.percent_held);
     entry.mutable_problems()->Add(x.problems.begin(), x.problems.end());
   }
 }
@@ -217,10 +216,11 @@ void gateway_actor::serve(const cluster::GatewayRequest& x, const reply_callback
       cluster::failed(UNSUPPORTED, "This gateway's version does not support the request."));
   if (x.has_query())
     return answer_query(x, then);
-  const auto read = [&views = services_.views, asked = x.view(), then] {
-    then(read_view_for_node(*views.reader(), asked));
+  const auto read = [&views = services_.views, x, then] {
+    then(x.has_view() ? read_view_for_node(*views.reader(), x.view()) : views.serve(x.slot_read()));
   };
-  if (!services_.pools.view_reads.post(read))
+  if (auto& pools = services_.pools;
+      !(x.has_view() ? pools.view_reads : pools.slot_reads).post(read))
     then(refusal_for_node({OVERLOADED, server_busy()}));
 }
 

@@ -296,12 +296,13 @@ json workflows_schema() {
 json views_schema() {
   auto status = object_of(
     {{"name", text("The view's name.")},
-     {"stage", text("One of ready, building, checking or unused.")},
+     {"stage", text("One of ready, building, checking, unused or elsewhere.")},
      {"rows", number("The number of rows.")},
      {"entities", number("The number of entities that have been read.")},
      {"pending", number("The number of new or changed entities still to be read.")},
      {"unreadable", number("The number of entities whose rows are missing.")},
-     {"problems", with_description("The first ten of them, with reasons.", list_of(text()))}});
+     {"problems", with_description("The first ten of them, with reasons.", list_of(text()))},
+     {"percent_held", number("The gateway's share of the view. The figures cover only that.")}});
   return object_of({{"views", with_description("The views.", list_of(std::move(status)))}});
 }
 

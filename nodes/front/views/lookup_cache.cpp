@@ -1,8 +1,8 @@
 #include "nodes/front/views/lookup_cache.hpp"
 
-#include "actors/runtime/entities/redaction_editor.hpp"
 #include "actors/runtime/entities/tenant_loader.hpp"
 #include "messages/runtime/access_policy.hpp"
+#include "nodes/cluster/reads/record_selection.hpp"
 #include "nodes/front/client/replica_access.hpp"
 #include "nodes/front/dispatch/gateway.hpp"
 #include "nodes/front/http/common_phrases.hpp"
@@ -202,14 +202,13 @@ lookup_cache::lookup_cache(gateway& runtime, lookup_options options)
   : implementation_{std::make_unique<implementation>(runtime, options.lease_ms)} {
   // A tenant's entities refuse reads while it is being loaded.
   options.kinds.emplace_back(actors::tenant_loader::kind);
-  const auto note = [this, matters = options.matters](const std::string& address, const Record* x) {
+  const auto note = [this](const std::string& address, const Record* x) {
     if (address.empty())
       return forget();
-    if (!x || !matters || x->ends_entity() || actors::is_redaction(*x)
-        || matters(kind_of(address), *x))
+    if (cluster::can_change_lookups(kind_of(address), x))
       forget(policy().tenant_of(address));
   };
-  runtime.views.watch(std::move(options.kinds), note);
+  runtime.views.watch(std::move(options.kinds), note, watched_records::for_lookups);
 }
 
 lookup_cache::~lookup_cache() {

@@ -9,10 +9,6 @@
 #include <optional>
 #include <string_view>
 
-namespace touchline {
-class Record;
-} // namespace touchline
-
 namespace touchline::front {
 
 /// Values in the cache. The least recently used one is read again.
@@ -53,10 +49,9 @@ struct lookup_options {
   /// A value reflects every change that was acknowledged at least this long ago.
   int64_t lease_ms = 0;
   /// The kinds of the entities that reusable values are computed from. A record of one invalidates
-  /// its tenant's values, or all values if it has no tenant.
+  /// its tenant's values, or all values if it has no tenant, unless
+  /// `message_rules::may_change_lookups` denies it.
   std::vector<std::string> kinds;
-  /// Whether a record's events can change a value. It may be a digest: see `TailQuery.digests`.
-  bool (*matters)(std::string_view kind, const Record&) = nullptr;
 };
 
 /// Callers that wait for the same value share one lookup. Values that were read from replicas are

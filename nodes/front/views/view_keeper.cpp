@@ -4,9 +4,12 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/record.pb.h"
 #include "nodes/access/written_records.hpp"
+#include "nodes/application/installed_views.hpp"
 #include "nodes/cluster/reads/log_follower.hpp"
 #include "nodes/cluster/reads/paced_tail.hpp"
 #include "nodes/front/http/common_phrases.hpp"
+#include "nodes/front/views/record_interests.hpp"
+#include "nodes/front/views/routed_reader.hpp"
 #include "nodes/front/views/view_place.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
 #include "nodes/views/index_reader.hpp"
@@ -36,12 +39,14 @@ class view_keeper::implementation {
 public:
   class fresh_reader;
 
-  implementation(nodes::league_access& access, std::shared_ptr<const nodes::view_place> place)
+  implementation(nodes::league_access& access, std::shared_ptr<const nodes::view_place> place,
+                 std::unique_ptr<view_peers> peers)
     : access_{access},
       place_{std::move(place)},
+      peers_{std::move(peers)},
       confirmed_(access.routes().partitions()),
       index_{{access.store(), std::bind_front(&implementation::wait_for_record, this),
-              std::bind_front(&implementation::notify, this)},
+              std::bind_front(&record_interests::tell_observers, &interests_)},
              open_store()} {}
 
 private:
@@ -60,16 +65,21 @@ private:
     std::vector<std::string> addresses = {};
   };
 
+  /// What must be built for a reader.
+  struct needed_rows {
+    std::string_view lazy_view = {};
+    nodes::view_slots slots = {};
+  };
+
   std::unique_ptr<storage::store> open_store() const;
   bool wait_for_record(const std::string& address, uint64_t position) const;
   void wait_for_store() const;
-  void notify(std::string_view name, std::string_view group) const;
-
-  void tell_watchers(const std::string& address, const Record* record) const;
 
   bool is_met(const demand& wanted) const;
-  bool wait_for_logs(const demand& wanted, std::string_view lazy_view, int64_t deadline_ms);
+  bool wait_for_logs(const demand& wanted, const needed_rows& rows, int64_t deadline_ms);
+  bool admit_reader(const demand& wanted, const needed_rows& rows, int64_t deadline_ms);
   void follow();
+  void adjust_slots(std::unique_lock<std::mutex>& guard);
   std::set<uint32_t> read_logs();
   void start_following(const cluster::log_cursors& from);
   void rebuild(std::string_view reason);
@@ -79,14 +89,17 @@ private:
 
   nodes::league_access& access_;
   const std::shared_ptr<const nodes::view_place> place_;
-  std::vector<observer> observers_;
-  std::vector<std::pair<std::vector<std::string>, watcher>> watchers_;
+  /// Null without a node.
+  const std::unique_ptr<view_peers> peers_;
+  record_interests interests_;
   std::atomic<bool> is_closed_ = false;
   std::atomic<uint64_t> round_ = 0;
   std::atomic<uint64_t> waiting_ = 0;
   std::atomic<uint64_t> refused_ = 0;
   std::atomic<uint64_t> failed_saves_ = 0;
   std::atomic<uint64_t> rebuilds_ = 0;
+  std::atomic<uint64_t> served_ = 0;
+  std::atomic<uint64_t> records_ = 0;
 
   std::mutex mutex_;
   std::condition_variable demanded_;
@@ -98,6 +111,8 @@ private:
   std::vector<confirmation> confirmed_;
   /// The lazy views that have been read, and whether they are active yet.
   std::map<std::string_view, bool> lazy_views_;
+  /// The slots that the index holds, and whose records are followed.
+  nodes::view_slots held_;
   /// For the metrics, which must not wait for the index.
   std::vector<nodes::view_status> last_status_;
 
@@ -112,19 +127,19 @@ private:
 
 class view_keeper::implementation::fresh_reader final : public nodes::index_reader {
 public:
-  fresh_reader(implementation& keeper, view_freshness wanted)
+  /// It relies on a round after `round`.
+  fresh_reader(implementation& keeper, view_freshness wanted, uint64_t round)
     : index_reader{keeper.index_, wanted.timeout_ms},
       keeper_{keeper},
-      wanted_{keeper.round_, view_keeper_ms() - wanted.max_age_ms, std::move(wanted.addresses)} {}
+      wanted_{round, view_keeper_ms() - wanted.max_age_ms, std::move(wanted.addresses)} {}
 
 private:
-  nodes::view_index::done prepare(const view<void>& of, int64_t deadline_ms) override {
-    ++keeper_.waiting_;
-    const bool is_ready = keeper_.wait_for_logs(wanted_, of.is_lazy ? of.name : "", deadline_ms);
-    --keeper_.waiting_;
-    if (is_ready)
+  nodes::view_index::done prepare(const view<void>& of, const nodes::view_slots& slots,
+                                  int64_t deadline_ms) override {
+    if (keeper_.peers_)
+      keeper_.peers_->with_roster([&slots](gateway_roster& x) { x.need(slots); });
+    if (keeper_.admit_reader(wanted_, {of.is_lazy ? of.name : "", slots}, deadline_ms))
       return {};
-    ++keeper_.refused_;
     return refuse(UNAVAILABLE, records_unavailable());
   }
 
@@ -159,18 +174,6 @@ void view_keeper::implementation::wait_for_store() const {
     std::this_thread::sleep_for(view_retry_pause);
 }
 
-void view_keeper::implementation::notify(std::string_view name, std::string_view group) const {
-  for (const auto& tell : observers_)
-    tell(name, group);
-}
-
-void view_keeper::implementation::tell_watchers(const std::string& address,
-                                                const Record* record) const {
-  for (const auto& [kinds, tell] : watchers_)
-    if (address.empty() || std::ranges::count(kinds, kind_of(address)) > 0)
-      tell(address, record);
-}
-
 // -- the logs -------------------------------------------------------------------------------------
 
 bool view_keeper::implementation::is_met(const demand& wanted) const {
@@ -185,11 +188,13 @@ bool view_keeper::implementation::is_met(const demand& wanted) const {
 }
 
 /// Readers that wait together share one round.
-bool view_keeper::implementation::wait_for_logs(const demand& wanted, std::string_view lazy_view,
+bool view_keeper::implementation::wait_for_logs(const demand& wanted, const needed_rows& rows,
                                                 int64_t deadline_ms) {
   std::unique_lock guard{mutex_};
   while (!is_closed_) {
-    if ((lazy_view.empty() || lazy_views_[lazy_view]) && is_met(wanted))
+    const bool is_kept = (rows.lazy_view.empty() || lazy_views_[rows.lazy_view])
+                         && nodes::includes(held_, rows.slots);
+    if (is_kept && is_met(wanted))
       return true;
     const bool has_failed = failed_round_ > wanted.round;
     if (view_keeper_ms() > deadline_ms)
@@ -197,7 +202,7 @@ bool view_keeper::implementation::wait_for_logs(const demand& wanted, std::strin
     if ((wanted.addresses.empty() || has_failed) && access_.partition_without_leader())
       return false;
     // A round that began after the reader was created needs no successor unless it fails.
-    if (round_ == wanted.round || has_failed || !lazy_view.empty()) {
+    if (round_ == wanted.round || has_failed || !is_kept) {
       has_demand_ = true;
       demanded_.notify_one();
     }
@@ -206,11 +211,36 @@ bool view_keeper::implementation::wait_for_logs(const demand& wanted, std::strin
   return false;
 }
 
+bool view_keeper::implementation::admit_reader(const demand& wanted, const needed_rows& rows,
+                                               int64_t deadline_ms) {
+  ++waiting_;
+  const bool is_ready = wait_for_logs(wanted, rows, deadline_ms);
+  --waiting_;
+  refused_ += is_ready ? 0 : 1;
+  return is_ready;
+}
+
+/// Between two rounds, so that a scan finds whatever the earlier filter left out.
+void view_keeper::implementation::adjust_slots(std::unique_lock<std::mutex>& guard) {
+  const auto wanted
+    = peers_ ? peers_->with_roster(&gateway_roster::wanted) : nodes::all_view_slots();
+  if (wanted == held_)
+    return;
+  held_ &= wanted;
+  guard.unlock();
+  wait_for_store();
+  index_.hold(wanted);
+  start_following(follower_->cursors());
+  guard.lock();
+  held_ = wanted;
+}
+
 void view_keeper::implementation::follow() {
   start_following(index_.noted_cursors());
   std::unique_lock guard{mutex_};
   while (!is_closed_) {
     has_demand_ = false;
+    adjust_slots(guard);
     for (auto& [name, is_active] : lazy_views_) {
       if (is_active)
         continue;
@@ -240,12 +270,9 @@ void view_keeper::implementation::follow() {
 }
 
 void view_keeper::implementation::start_following(const cluster::log_cursors& from) {
-  auto kinds = index_.kinds();
-  for (const auto& x : watchers_)
-    kinds.insert(x.first.begin(), x.first.end());
   follower_.emplace(
     cluster::paced_tail{[this](const cluster::TailQuery& query) { return access_.tail(query); }},
-    cluster::log_filter{.kinds = {kinds.begin(), kinds.end()}, .digests = true}, from);
+    interests_.filter_with(index_.held_views(), index_.held()), from);
 }
 
 /// Returns the partitions whose records have all been noted.
@@ -258,7 +285,7 @@ std::set<uint32_t> view_keeper::implementation::read_logs() {
     if (!is_same)
       return {};
     has_checked_history_ = true;
-    tell_watchers({}, nullptr);
+    interests_.tell_watchers({}, nullptr);
     if (!*is_same) {
       rebuild("they were made from other data");
       follower_->seek({});
@@ -267,11 +294,12 @@ std::set<uint32_t> view_keeper::implementation::read_logs() {
   auto has_gap = follower_->cursors().empty();
   Record record;
   const auto note = [&](const cluster::TailRecord& x) {
+    ++records_;
     const bool is_valid = record.ParseFromString(x.record());
     // The scan that follows a gap finds the later changes too.
     has_gap
       = has_gap || !index_.note_record(x.address(), x.position(), is_valid ? &record : nullptr);
-    tell_watchers(x.address(), is_valid ? &record : nullptr);
+    interests_.tell_watchers(x.address(), is_valid ? &record : nullptr);
   };
   auto progress = follower_->catch_up({note, [&has_gap] { has_gap = true; },
                                        [this] { rebuild("a partition's log has been replaced"); },
@@ -279,7 +307,7 @@ std::set<uint32_t> view_keeper::implementation::read_logs() {
   if (has_gap && !follower_->cursors().empty()) {
     wait_for_store();
     index_.note_gap();
-    tell_watchers({}, nullptr);
+    interests_.tell_watchers({}, nullptr);
   }
   // A partition that returns may have been recovered from an older copy, whose log has grown since.
   if (progress && std::exchange(has_missed_partition_, !progress->behind.empty())
@@ -303,7 +331,7 @@ void view_keeper::implementation::rebuild(std::string_view reason) {
       place_->remove();
     return open_store();
   });
-  tell_watchers({}, nullptr);
+  interests_.tell_watchers({}, nullptr);
 }
 
 // -- the background -------------------------------------------------------------------------------
@@ -352,19 +380,23 @@ nodes::view_index::done view_keeper::implementation::replace_file() {
 // -- the interface --------------------------------------------------------------------------------
 
 view_keeper::view_keeper(nodes::league_access& access,
-                         std::shared_ptr<const nodes::view_place> place)
-  : implementation_{std::make_unique<implementation>(access, std::move(place))} {}
+                         std::shared_ptr<const nodes::view_place> place, caf::actor_system* node,
+                         const cluster::gateway_link* link)
+  : implementation_{std::make_unique<implementation>(
+    access, std::move(place),
+    node && link ? std::make_unique<view_peers>(*node, *link) : nullptr)} {}
 
 view_keeper::~view_keeper() {
   close();
 }
 
-void view_keeper::observe(observer added) {
-  implementation_->observers_.push_back(std::move(added));
+void view_keeper::observe(std::string_view view, observed_groups groups, view_observer added) {
+  implementation_->interests_.observers.push_back({std::string{view}, groups, std::move(added)});
 }
 
-void view_keeper::watch(std::vector<std::string> kinds, watcher added) {
-  implementation_->watchers_.emplace_back(std::move(kinds), std::move(added));
+void view_keeper::watch(std::vector<std::string> kinds, record_watcher added,
+                        watched_records records) {
+  implementation_->interests_.watchers.push_back({std::move(kinds), records, std::move(added)});
 }
 
 void view_keeper::start() {
@@ -392,7 +424,46 @@ void view_keeper::close() {
 }
 
 std::unique_ptr<view_reader> view_keeper::reader(view_freshness wanted) {
-  return std::make_unique<implementation::fresh_reader>(*implementation_, std::move(wanted));
+  auto& x = *implementation_;
+  auto own = std::make_unique<implementation::fresh_reader>(x, wanted, x.round_);
+  if (!x.peers_)
+    return own;
+  return make_routed_reader({*x.peers_, x.access_, x.is_closed_}, std::move(own),
+                            std::move(wanted));
+}
+
+cluster::Reply view_keeper::serve(const cluster::SlotRead& read) {
+  auto& x = *implementation_;
+  ++x.served_;
+  // A ticket from before a restart is safe too, because all rounds since then are recent enough.
+  const auto round = std::min<uint64_t>(read.ticket() - 1, x.round_);
+  implementation::fresh_reader own{x,
+                                   {.addresses = {read.address().begin(), read.address().end()},
+                                    .timeout_ms = std::min(read.timeout_ms(), max_slot_read_ms)},
+                                   round};
+  auto rows = read_slot_rows(
+    own, read.view(),
+    read.slots().empty() ? std::nullopt : std::optional{nodes::decoded_slots(read.slots())});
+  cluster::Reply out;
+  if (rows) {
+    rows->set_ticket(round + 1);
+    *out.mutable_gateway()->mutable_rows() = std::move(*rows);
+  } else {
+    out.mutable_gateway()->set_code(static_cast<uint32_t>(rows.error().code));
+    out.mutable_gateway()->set_text(rows.error().text.text());
+  }
+  return out;
+}
+
+bool view_keeper::catch_up(int64_t timeout_ms) {
+  auto& x = *implementation_;
+  return x.admit_reader({x.round_}, {}, view_keeper_ms() + timeout_ms);
+}
+
+bool view_keeper::holds(std::string_view view, std::string_view group) const {
+  const auto slot = nodes::slot_of_group(nodes::find_view(view)->of, group);
+  const std::lock_guard guard{implementation_->mutex_};
+  return implementation_->held_[slot];
 }
 
 int64_t view_keeper::confirmed_ms(const std::string& address) const {
@@ -437,6 +508,18 @@ void view_keeper::show_metrics(caf::actor_system& system) const {
                     sum(&nodes::view_status::unreadable));
   nodes::show_total(system, "front-view-saves-failed", "Attempts to save the views that failed.",
                     x.failed_saves_);
+  nodes::show_gauge(system, "front-view-slots",
+                    "Slots of the views, out of 1,024, that the gateway builds.", x.held_.count());
+  nodes::show_total(system, "front-view-records",
+                    "Records and digests that the gateway has got from the logs for its views.",
+                    x.records_);
+  nodes::show_total(system, "front-view-reads-sent", "Reads of views sent to other gateways.",
+                    x.peers_ ? x.peers_->sent.load() : 0);
+  nodes::show_total(system, "front-view-reads-failed",
+                    "Reads of views that another gateway refused or did not answer.",
+                    x.peers_ ? x.peers_->failed.load() : 0);
+  nodes::show_total(system, "front-view-reads-served",
+                    "Reads of views answered for other gateways.", x.served_);
 }
 
 } // namespace touchline::front

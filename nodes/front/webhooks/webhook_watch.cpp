@@ -3,6 +3,7 @@
 #include "actors/runtime/subscriptions/feed.hpp"
 #include "actors/runtime/subscriptions/subscription_list.hpp"
 #include "actors/runtime/subscriptions/webhook_rules.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "nodes/application/built_in_views.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/subscriptions/stored_feed.hpp"
@@ -18,7 +19,8 @@ webhook_watch::webhook_watch(nodes::league_access& access, view_keeper& views)
   views.watch({std::string{actors::feed::kind}, std::string{actors::subscription_list::kind}},
               [this](const std::string& address, const auto*) {
                 const std::lock_guard guard{mutex_};
-                changed_.insert(address.substr(address.find('/') + 1));
+                auto& to = kind_of(address) == actors::feed::kind ? extended_ : changed_;
+                to.insert(address.substr(address.find('/') + 1));
               });
 }
 
@@ -26,6 +28,7 @@ void webhook_watch::refresh() {
   constexpr int64_t timeout_ms = 1'000;
   std::unique_lock guard{mutex_};
   auto left = std::exchange(changed_, {});
+  auto grown = std::exchange(extended_, {});
   guard.unlock();
   const auto reader = views_.reader({.timeout_ms = timeout_ms});
   // The first read makes sure that the keeper follows the logs before the store is listed.
@@ -34,8 +37,12 @@ void webhook_watch::refresh() {
     while (!left.empty()
            && (left.begin()->empty() ? mark_all_feeds() : read_webhooks(*reader, *left.begin())))
       left.erase(left.begin());
+  if (!grown.empty() && access_.wait_until_readable(timeout_ms))
+    while (!grown.empty() && read_new_length(*grown.begin()))
+      grown.erase(grown.begin());
   guard.lock();
   changed_.merge(left);
+  extended_.merge(grown);
 }
 
 std::vector<webhook_id> webhook_watch::due(int64_t time_ms) const {
@@ -96,11 +103,10 @@ bool webhook_watch::read_webhooks(view_reader& reader, const std::string& feed) 
   if (!reader.each(nodes::webhook_view, {.prefix = feed}, add))
     return false;
   if (!found.webhooks.empty()) {
-    const auto end = nodes::read_feed_end(access_.store(), feed);
-    // One damaged feed must not stop the webhooks of all others.
-    if (!end && end.error().code != storage::error_code::damaged)
+    const auto length = length_of(feed);
+    if (!length)
       return false;
-    found.length = end ? end->length : 0;
+    found.length = *length;
   }
   const std::lock_guard guard{mutex_};
   if (found.webhooks.empty())
@@ -108,6 +114,25 @@ bool webhook_watch::read_webhooks(view_reader& reader, const std::string& feed) 
   else
     feeds_[feed] = std::move(found);
   return true;
+}
+
+/// Only `refresh` changes `feeds_`, so it can read them without the mutex.
+bool webhook_watch::read_new_length(const std::string& feed) {
+  const auto known = feeds_.find(feed);
+  if (known == feeds_.end())
+    return true;
+  const auto length = length_of(feed);
+  const std::lock_guard guard{mutex_};
+  known->second.length = length.value_or(known->second.length);
+  return length.has_value();
+}
+
+std::optional<uint64_t> webhook_watch::length_of(const std::string& feed) const {
+  const auto end = nodes::read_feed_end(access_.store(), feed);
+  // One damaged feed must not stop the webhooks of all others.
+  if (!end && end.error().code != storage::error_code::damaged)
+    return std::nullopt;
+  return end ? end->length : 0;
 }
 
 } // namespace touchline::front

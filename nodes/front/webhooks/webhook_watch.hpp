@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <map>
 #include <mutex>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -53,12 +54,16 @@ private:
 
   bool mark_all_feeds();
   bool read_webhooks(view_reader& reader, const std::string& feed);
+  bool read_new_length(const std::string& feed);
+  std::optional<uint64_t> length_of(const std::string& feed) const;
 
   nodes::league_access& access_;
   view_keeper& views_;
   mutable std::mutex mutex_;
-  /// The keys of the feeds to read. An empty key stands for all of them.
+  /// The keys of the feeds whose webhooks must be read. An empty key stands for all of them.
   std::set<std::string> changed_{""};
+  /// Those that have only grown, which needs no view.
+  std::set<std::string> extended_;
   /// The feeds that have webhooks.
   std::map<std::string, watched_feed> feeds_;
 };

@@ -8,6 +8,7 @@
 #include "nodes/front/views/change_times.hpp"
 #include "server/people/people_directory.hpp"
 #include "server/people/people_view.hpp"
+#include "touchline/http_problem.hpp"
 
 namespace touchline::server {
 
@@ -36,10 +37,8 @@ storage::result<uint64_t> dead_letters_hash(const storage::store& from,
 people_cache::people_cache(front::gateway& runtime)
   : runtime_{runtime},
     changes_{std::make_shared<front::change_times>()} {
-  runtime.views.observe([changes = changes_](std::string_view name, std::string_view group) {
-    if (group.empty() || name == people_view.name)
-      changes->note(group);
-  });
+  runtime.views.observe(people_view.name, front::observed_groups::held,
+                        [changes = changes_](std::string_view group) { changes->note(group); });
   // Erased people and deleted leagues must leave memory even if nobody asks about them again.
   const auto is_queued = std::make_shared<std::atomic<bool>>(false);
   const auto forget = [this, is_queued] {
@@ -52,9 +51,9 @@ people_cache::people_cache(front::gateway& runtime)
     if (!is_queued->exchange(true) && !runtime_.queries.queue_of(people_pool.name).post(forget))
       *is_queued = false;
   };
-  runtime.views.watch(
-    {std::string{kind_of(actors::erasure_ledger_address)}, "pyramid", "team-manager", "identity"},
-    watch);
+  runtime.views.watch({std::string{kind_of(actors::erasure_ledger_address)}}, watch);
+  runtime.views.watch({"pyramid", "team-manager", "identity"}, watch,
+                      front::watched_records::removals);
 }
 
 tl::expected<const people::people_directory*, refusal> people_cache::current(
@@ -78,8 +77,10 @@ tl::expected<const people::people_directory*, refusal> people_cache::current(
   const auto previous = std::exchange(used.front().began, front::change_times::clock::now());
   // Only a new reader is sure to see every change that has been noted.
   directory.views = runtime_.views.reader({.timeout_ms = people_view_timeout_ms});
+  const auto is_observed
+    = [this](const std::string& tenant) { return runtime_.views.holds(people_view.name, tenant); };
   if (std::exchange(used.front().as_of, *latest) != *latest
-      || !changes_->is_current(tenants, previous))
+      || !std::ranges::all_of(tenants, is_observed) || !changes_->is_current(tenants, previous))
     if (auto done = update_directory(directory, nodes::background_store_of(runtime_.access)); !done)
       return tl::unexpected{std::move(done.error())};
   entries_.splice(entries_.begin(), used);
@@ -92,11 +93,13 @@ tl::expected<const people::people_directory*, refusal> people_cache::current(
 tl::expected<people_cache::version, refusal> people_cache::version_of(
   const std::vector<std::string>& tenants) {
   const auto views = runtime_.views.reader({.timeout_ms = people_view_timeout_ms});
+  if (!runtime_.views.catch_up(people_view_timeout_ms))
+    return refuse(UNAVAILABLE, records_unavailable());
   const auto letters = dead_letters_hash(runtime_.access.store(), tenants);
   if (!letters)
     return tl::unexpected{actors::to_refusal(letters.error())};
   for (const auto& tenant : tenants) {
-    // A read waits until the observer knows of all acknowledged commands.
+    // After a gap in the logs, only a read tells the observer what has changed.
     if (auto read = views->find(people_view, {tenant, "entity"}); !read)
       return tl::unexpected{std::move(read.error())};
   }

@@ -10,43 +10,31 @@
 #include "nodes/front/views/change_times.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/views/stored_views.hpp"
+#include "server/shared/gateway/league_table.hpp"
 #include "touchline/http_problem.hpp"
 
 #include <algorithm>
-#include <map>
 
 namespace touchline::server {
 
 struct directory_cache {
-  struct entry {
-    directory_reader::shared_league league;
-    front::change_times::clock::time_point began;
-  };
-
   /// An empty key stands for all leagues.
   void note_change(std::string_view pyramid) {
     const std::lock_guard guard{mutex};
     changes.note(pyramid);
-    if (!pyramid.empty())
-      entries[std::string{pyramid}] = {};
+    if (pyramid.empty())
+      leagues.forget_all();
     else
-      for (auto& [key, x] : entries)
-        x = {};
+      leagues.forget(std::string{pyramid});
   }
 
-  /// The mutex must be held. The key of a removed league is dropped until it changes again.
-  void keep(const std::string& pyramid, entry read) {
-    if (!changes.is_current({pyramid}, read.began))
-      return;
-    if (read.league->exists || !read.league->related.empty())
-      entries[pyramid] = std::move(read);
-    else
-      entries.erase(pyramid);
-  }
+  /// Taken before `mutex`, which the thread that follows the logs needs.
+  std::mutex index_mutex;
+  /// The first search fills it.
+  search_index index;
 
   std::mutex mutex;
-  /// One for each league, whether or not it has been read.
-  std::map<std::string, entry, std::less<>> entries;
+  league_table leagues;
   front::change_times changes;
   /// When the last listing of the keys began.
   front::change_times::clock::time_point listed;
@@ -92,10 +80,8 @@ league_directory::league_directory(front::gateway& runtime)
     current_{std::make_shared<directory_cache>()},
     replicas_{runtime.replicas ? front::access_through_replicas(runtime.access, *runtime.replicas)
                                : nullptr} {
-  runtime.views.observe([cache = current_](std::string_view name, std::string_view group) {
-    if (name == league_view.name)
-      cache->note_change(group);
-  });
+  runtime.views.observe(league_view.name, front::observed_groups::all,
+                        [cache = current_](std::string_view group) { cache->note_change(group); });
 }
 
 league_directory::~league_directory() = default;
@@ -115,7 +101,7 @@ std::shared_ptr<directory_cache> league_directory::replica_cache(bool is_needed)
 
 std::size_t league_directory::size() const {
   const std::lock_guard guard{current_->mutex};
-  return current_->entries.size();
+  return current_->leagues.size();
 }
 
 void league_directory::find_public_league(front::consistency level, const std::string& first,
@@ -156,27 +142,26 @@ directory_reader::directory_reader(league_directory& from, front::consistency le
   const bool may_be_stale = level == front::consistency::replica && runtime.replicas;
   const bool is_led
     = may_be_stale ? runtime.replicas->are_all_led() : !runtime.access.partition_without_leader();
-  // Any read makes the keeper tell the cache about all commands so far.
-  const bool is_current = is_led
-                          && runtime.views
-                               .reader({.timeout_ms = may_be_stale ? directory_leader_timeout_ms
-                                                                   : front::view_timeout_ms})
-                               ->find(league_view, key_of_no_league)
-                               .has_value();
-  if (!is_current && !may_be_stale) {
+  const bool is_caught_up = is_led
+                            && runtime.views.catch_up(may_be_stale ? directory_leader_timeout_ms
+                                                                   : front::view_timeout_ms);
+  if (!is_caught_up && !may_be_stale) {
     failure_ = refusal{UNAVAILABLE, records_unavailable()};
-  } else if (auto stale = from.replica_cache(!is_current)) {
+  } else if (auto stale = from.replica_cache(!is_caught_up)) {
     cache_ = std::move(stale);
     access_ = from.replicas_.get();
   }
   began_ = front::change_times::clock::now();
-  // The logs have just been read, so this reader need not ask the leaders again.
+  // The logs have just been read, so this gateway need not ask the leaders again.
   views_
     = cache_->views ? cache_->views : runtime.views.reader({.max_age_ms = front::view_timeout_ms});
 }
 
 /// The keys come from the store, so that a page does not wait until the whole view is built.
 void directory_reader::list_keys() {
+  if (const std::lock_guard guard{cache_->mutex};
+      failure_ || cache_->listed >= began_ || cache_->changes.is_current({}, cache_->listed))
+    return;
   const bool is_written = access_->wait_until_readable(front::view_timeout_ms);
   for (const auto* kind : {"pyramid/", "team-manager/", "fixture-manager/"}) {
     const auto addresses = nodes::addresses_with(access_->store(), kind);
@@ -186,55 +171,85 @@ void directory_reader::list_keys() {
     }
     const std::lock_guard guard{cache_->mutex};
     for (const auto& address : *addresses)
-      cache_->entries.try_emplace(pyramid_of_address(address));
+      cache_->leagues.add(std::string{pyramid_of_address(address)});
   }
   const std::lock_guard guard{cache_->mutex};
   cache_->listed = std::max(cache_->listed, began_);
 }
 
-void directory_reader::visit_range(std::string_view first, std::string_view last,
-                                   const visitor& visit) {
+/// Whether nothing that the league was made from has changed since the reader was created.
+bool directory_reader::is_current(const std::string& pyramid, const shared_league& league) const {
+  return cache_->changes.is_current({pyramid}, began_)
+         && (!league || cache_->changes.is_current(league->related, began_));
+}
+
+directory_reader::shared_league directory_reader::read_league(const std::string& pyramid,
+                                                              view_reader& from) {
   std::unique_lock guard{cache_->mutex};
-  if (!failure_ && cache_->listed < began_ && !cache_->changes.is_current({}, cache_->listed)) {
-    guard.unlock();
-    list_keys();
-    guard.lock();
+  if (failure_ || !cache_->leagues.unread().contains(pyramid))
+    return failure_ ? nullptr : cache_->leagues.find(pyramid);
+  guard.unlock();
+  auto read = actors::system_clock().steady_ms() < deadline_ms_
+                ? read_listed_league(
+                  from, std::bind_front(may_have_had_events, std::cref(access_->store())), pyramid)
+                : refuse(UNAVAILABLE, records_unavailable());
+  if (!read) {
+    failure_ = std::move(read.error());
+    return nullptr;
   }
-  // Any key can be dropped while the mutex is released.
-  std::string key;
-  for (auto next = cache_->entries.lower_bound(first);
-       !failure_ && next != cache_->entries.end() && next->first <= last;
-       next = cache_->entries.upper_bound(key)) {
-    key = next->first;
-    auto found = next->second.league;
-    if (!found || !cache_->changes.is_current(found->related, next->second.began)) {
-      guard.unlock();
-      auto read = actors::system_clock().steady_ms() < deadline_ms_ ? read_listed_league(
-                    *views_, std::bind_front(may_have_had_events, std::cref(access_->store())), key)
-                                                                    : refuse(UNAVAILABLE,
-                                                                             records_unavailable());
-      if (!read) {
-        failure_ = std::move(read.error());
-        return;
-      }
-      found = std::make_shared<const listed_league>(std::move(*read));
-      guard.lock();
-      cache_->keep(key, {found, began_});
-    }
-    guard.unlock();
-    if (!visit(found))
-      return;
-    guard.lock();
-  }
+  auto out = std::make_shared<const listed_league>(std::move(*read));
+  guard.lock();
+  if (is_current(pyramid, out))
+    cache_->leagues.keep(out);
+  return out;
 }
 
 directory_reader::shared_league directory_reader::find_any(std::string_view pyramid) {
-  shared_league out;
-  visit_range(pyramid, pyramid, [&out](const shared_league& x) {
-    out = x;
-    return false;
+  list_keys();
+  return read_league(std::string{pyramid}, *views_);
+}
+
+/// After a start or a gap in the logs.
+void directory_reader::read_many_leagues() {
+  constexpr std::size_t many = 32;
+  // Reading leagues one by one takes about so many times as long.
+  constexpr std::size_t slowdown = 8;
+  std::unique_lock guard{cache_->mutex};
+  const auto& unread = cache_->leagues.unread();
+  if (failure_ || unread.size() < std::max(many, cache_->leagues.size() / slowdown))
+    return;
+  const auto first = *unread.begin();
+  guard.unlock();
+  const auto read = visit_league_rows(*views_, first, [this](const auto& key, view_reader& rows) {
+    read_league(key, rows);
+    return !failure_;
   });
-  return out;
+  if (!read)
+    failure_ = read.error();
+}
+
+void directory_reader::search(const std::function<void(search_index&)>& use) {
+  const std::lock_guard index_guard{cache_->index_mutex};
+  list_keys();
+  read_many_leagues();
+  std::unique_lock guard{cache_->mutex};
+  auto& changed = cache_->leagues.changed();
+  std::string key;
+  for (auto next = changed.begin(); next != changed.end(); next = changed.upper_bound(key)) {
+    key = *next;
+    guard.unlock();
+    const auto league = read_league(key, *views_);
+    if (failure_)
+      return;
+    cache_->index.put(key, league);
+    guard.lock();
+    // Otherwise this search may use it, but the next must read it again.
+    if (!cache_->leagues.unread().contains(key) && is_current(key, league))
+      changed.erase(key);
+  }
+  guard.unlock();
+  if (!failure_)
+    use(cache_->index);
 }
 
 directory_reader::shared_league directory_reader::find(std::string_view pyramid) {
@@ -248,7 +263,14 @@ std::string directory_reader::joined_to(std::string_view pyramid) {
 }
 
 void directory_reader::each(const std::string& first, const visitor& visit) {
-  visit_range(first, "\xff", [&](const shared_league& x) { return !is_readable(*x) || visit(x); });
+  list_keys();
+  const auto next_from = [this](const std::string& key) {
+    const std::lock_guard guard{cache_->mutex};
+    return cache_->leagues.next(key, audiences_, own_leagues_);
+  };
+  for (auto key = next_from(first); key && !failure_; key = next_from(*key + '\0'))
+    if (const auto x = read_league(*key, *views_); x && is_readable(*x) && !visit(x))
+      return;
 }
 
 bool directory_reader::is_readable(const listed_league& x) const {

@@ -4,10 +4,9 @@
 
 #include "messages/runtime/accounts.hpp"
 #include "server/shared/gateway/gateway_fwd.hpp"
-#include "server/shared/gateway/listed_league.hpp"
+#include "server/shared/gateway/search_index.hpp"
 #include "touchline/application.hpp"
 
-#include <array>
 #include <atomic>
 #include <chrono>
 #include <functional>
@@ -65,7 +64,7 @@ private:
 /// acknowledged before it was created. Blocks, and finds nothing after its first failure.
 class directory_reader {
 public:
-  using shared_league = std::shared_ptr<const listed_league>;
+  using shared_league = shared_listed_league;
   using visitor = std::function<bool(const shared_league&)>;
 
   /// `Grant{}` is a visitor. At the level `replica`, it reads from replicas if leaders are missing.
@@ -81,6 +80,14 @@ public:
   /// Visits the leagues in the order of their keys, from `first` on, until `visit` returns false.
   void each(const std::string& first, const visitor& visit);
 
+  /// Brings the index of all leagues up to date, and calls `use` unless that fails. Other callers
+  /// wait meanwhile.
+  void search(const std::function<void(search_index&)>& use);
+
+  /// The caller may read the leagues with these audiences, and these leagues whatever theirs is.
+  const audience_set& audiences() const noexcept { return audiences_; }
+  const std::set<std::string, std::less<>>& own_leagues() const noexcept { return own_leagues_; }
+
   /// Whether a competition of a readable league is listed for the caller, with its teams.
   bool may_list(const listed_division& x) const;
 
@@ -93,7 +100,9 @@ private:
   bool is_readable(const listed_league& x) const;
   shared_league find_any(std::string_view pyramid);
   void list_keys();
-  void visit_range(std::string_view first, std::string_view last, const visitor& visit);
+  shared_league read_league(const std::string& pyramid, view_reader& from);
+  bool is_current(const std::string& pyramid, const shared_league& league) const;
+  void read_many_leagues();
 
   std::shared_ptr<directory_cache> cache_;
   std::shared_ptr<view_reader> views_;
@@ -102,7 +111,7 @@ private:
   std::chrono::steady_clock::time_point began_;
   const int64_t deadline_ms_;
   std::optional<refusal> failure_;
-  std::array<bool, Audience_ARRAYSIZE> audiences_{};
+  audience_set audiences_{};
   bool is_in_every_league_;
   std::set<std::string, std::less<>> own_leagues_;
 };

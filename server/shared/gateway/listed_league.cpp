@@ -88,7 +88,66 @@ tl::expected<void, refusal> add_listed_teams(view_reader& views, listed_league& 
   });
 }
 
+/// Has the rows of one league in `league_view`, and passes other reads on.
+class buffered_league final : public view_reader {
+public:
+  explicit buffered_league(view_reader& views) : views_{views} {}
+
+  bool is_incomplete() const override { return views_.is_incomplete(); }
+
+  tl::expected<view_page<detail::encoded_row>, refusal> read_rows(
+    std::string_view name, const view_range& range) override {
+    const auto& prefix = range.prefix.bytes();
+    if (name != league_view.name || !prefix.starts_with(view_key(pyramid).bytes())
+        || !range.starts_with.empty() || !range.from.empty() || !range.to.empty()
+        || !range.after.empty() || range.limit != 0)
+      return views_.read_rows(name, range);
+    view_page<detail::encoded_row> out;
+    std::ranges::copy_if(all, std::back_inserter(out.rows),
+                         [&prefix](const auto& x) { return x.key.starts_with(prefix); });
+    return out;
+  }
+
+  tl::expected<uint64_t, refusal> count_rows(std::string_view name,
+                                             const view_range& range) override {
+    return views_.count_rows(name, range);
+  }
+
+  std::string pyramid;
+  detail::encoded_rows all;
+
+private:
+  view_reader& views_;
+};
+
 } // namespace
+
+tl::expected<void, refusal> visit_league_rows(
+  view_reader& views, const std::string& first,
+  const std::function<bool(const std::string& pyramid, view_reader&)>& visit) {
+  buffered_league current{views};
+  view_range range{.from = first, .limit = max_page_rows};
+  do {
+    auto page = views.read_rows(league_view.name, range);
+    if (!page)
+      return tl::unexpected{std::move(page.error())};
+    for (auto& row : page->rows) {
+      const auto group
+        = league_group(std::string_view{row.entity}.substr(row.entity.find('/') + 1));
+      if (group != current.pyramid) {
+        if (!current.all.empty() && !visit(current.pyramid, current))
+          return {};
+        current.pyramid = group;
+        current.all.clear();
+      }
+      current.all.push_back(std::move(row));
+    }
+    range.after = std::move(page->next);
+  } while (!range.after.empty());
+  if (!current.all.empty())
+    visit(current.pyramid, current);
+  return {};
+}
 
 tl::expected<listed_league, refusal> read_listed_league(view_reader& views,
                                                         const event_check& has_had_events,

@@ -3,8 +3,10 @@
 
 #include "server/shared/structure/league_view.hpp"
 
+#include <array>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -63,6 +65,11 @@ struct listed_league {
   std::vector<std::string> related;
 };
 
+using shared_listed_league = std::shared_ptr<const listed_league>;
+
+/// By `Audience`: whether a caller may read the leagues that have it.
+using audience_set = std::array<bool, Audience_ARRAYSIZE>;
+
 /// Whether the entity at an address has ever had an event. Blocks.
 using event_check = std::function<tl::expected<bool, refusal>(const std::string&)>;
 
@@ -70,5 +77,12 @@ using event_check = std::function<tl::expected<bool, refusal>(const std::string&
 tl::expected<listed_league, refusal> read_listed_league(view_reader& views,
                                                         const event_check& has_had_events,
                                                         const std::string& pyramid);
+
+/// Reads the view in long pages, which is quicker for many leagues than a few reads for each. Calls
+/// `visit` for each league from `first` on that has rows, until it returns false. The reader that
+/// it passes has that league's rows in memory. Blocks.
+tl::expected<void, refusal> visit_league_rows(
+  view_reader& views, const std::string& first,
+  const std::function<bool(const std::string& pyramid, view_reader&)>& visit);
 
 } // namespace touchline::server

@@ -184,8 +184,7 @@ bool may_hide(const message_info& info, const google::protobuf::Message& body) {
 
 front::lookup_options rule_cache_options() {
   return {rules_lease_ms,
-          {"erasures", "fixture-manager", "people", "pyramid", "site", "team", "team-manager"},
-          may_change_privacy};
+          {"erasures", "fixture-manager", "people", "pyramid", "site", "team", "team-manager"}};
 }
 
 void forget_changed_rules(front::lookup_cache& cache, const message_info& info,
