@@ -36,6 +36,7 @@ constexpr std::array loads{load_shape{"1 client", 1, 512}, load_shape{"64 client
                            load_shape{"4096 clients", 4'096, 16'384}};
 
 constexpr std::chrono::milliseconds apply_time{1'200};
+constexpr std::chrono::seconds housekeeping_time{50};
 constexpr double us_per_percent = 10'000;
 constexpr double bytes_per_mib = 1 << 20;
 
@@ -97,39 +98,37 @@ growth_figures measure_cluster(uint32_t nodes, uint32_t partitions, std::chrono:
   return out;
 }
 
-/// Gateways and collectors of feeds work behind the commands, so this waits until the nodes use no
-/// less processor time than in the period before.
-void wait_until_quiet(trial_cluster& cluster) {
-  constexpr std::chrono::seconds period{3};
-  constexpr double most_percent = 15;
-  constexpr double fall = 0.9;
-  for (double before = 0;;) {
-    const auto idle = measure_idle(cluster, period);
-    const auto busiest = std::ranges::max(idle, {}, &costs::nodes_us).nodes_us;
-    if (before > 0 && busiest > fall * before && busiest < most_percent * us_per_percent)
-      return;
-    before = busiest;
+/// Gateways and collectors of feeds work behind the commands.
+void wait_until_idle(trial_cluster& cluster, const std::vector<costs>& idle) {
+  constexpr std::chrono::seconds period{2};
+  constexpr double tolerance = 2;
+  while (sum_of(measure_idle(cluster, period)).nodes_us > tolerance * sum_of(idle).nodes_us) {
   }
 }
 
 growth_figures measure_results(uint32_t nodes, std::chrono::seconds duration, bool has_feeds) {
   constexpr uint32_t partitions = 36;
   constexpr uint32_t league_count = 1'000;
-  constexpr uint32_t teams = 8;
+  constexpr uint32_t teams = 12;
   constexpr size_t clients = 4'096;
   const scratch_folder folder;
   trial_cluster cluster{folder.path(), partitions, nodes, true};
   result_load results{cluster, league_count, teams};
   if (has_feeds)
     results.subscribe();
-  wait_until_quiet(cluster);
+  // By then the entities have been unloaded, and their records archived.
+  std::this_thread::sleep_for(housekeeping_time);
   growth_figures out;
   out.statuses = cluster.statuses();
   std::ranges::sort(out.statuses, {}, [](const auto& x) { return x.node().id(); });
   out.idle = measure_idle(cluster, duration);
   const auto send = [&] {
+    const auto begin = steady::now();
     auto figures = results.measure(clients, std::chrono::hours{1});
-    wait_until_quiet(cluster);
+    const auto sending = seconds(steady::now() - begin);
+    wait_until_idle(cluster, out.idle);
+    fmt::print("\n{} results took {:.1f} s, and the nodes were idle after {:.1f} s\n",
+               results.matches(), sending, seconds(steady::now() - begin));
     return figures;
   };
   out.loaded.emplace_back("results", measure_load(cluster, results.matches(), send, out.idle));

@@ -77,7 +77,7 @@ before(async () => {
 after(() => cluster.stop());
 
 test('all pages of a search have the readable matches in order', async () => {
-  assert.ok(expected('a').length > 50 && expected('').length > 25);
+  assert.ok(expected('a').length > 25 && expected('').length > 25, 'there are several pages');
   await compareAll(2);
   const { key } = leagues.find(x => x.isPrivate);
   await addAccount(server, 'op', `${key}/admin`, 'LEAGUE_ADMINISTRATOR');

@@ -109,7 +109,7 @@ struct indexed_notes {
 
   void open() {
     if (index)
-      index->save().value();
+      BOOST_TEST_REQUIRE(index->save().has_value());
     index.reset();
     index.emplace(nodes::view_index_setup{node->store()}, file());
   }
@@ -268,7 +268,7 @@ BOOST_FIXTURE_TEST_CASE(the_copy_after_a_purge_has_nothing_of_slots_given_up, in
   work();
   index->note_record("note/b.marked", 1, nullptr);
   index->hold(slots_of_folders({"a"}));
-  index->move_to(file("copy")).value();
+  BOOST_TEST_REQUIRE(index->move_to(file("copy")).has_value());
   index.reset();
   std::string text;
   nodes::row_table{file("copy")}.scan({"a", "z"}, [&text](auto key, auto value) {
