@@ -36,7 +36,8 @@ constexpr std::array loads{load_shape{"1 client", 1, 512}, load_shape{"64 client
                            load_shape{"4096 clients", 4'096, 16'384}};
 
 constexpr std::chrono::milliseconds apply_time{1'200};
-constexpr std::chrono::seconds housekeeping_time{50};
+/// Records are archived ten seconds after their entity's last one.
+constexpr std::chrono::seconds archive_time{20};
 constexpr double us_per_percent = 10'000;
 constexpr double bytes_per_mib = 1 << 20;
 
@@ -98,12 +99,16 @@ growth_figures measure_cluster(uint32_t nodes, uint32_t partitions, std::chrono:
   return out;
 }
 
-/// Gateways and collectors of feeds work behind the commands.
+/// Archiving, gateways and collectors of feeds work behind the commands.
 void wait_until_idle(trial_cluster& cluster, const std::vector<costs>& idle) {
   constexpr std::chrono::seconds period{2};
-  constexpr double tolerance = 2;
-  while (sum_of(measure_idle(cluster, period)).nodes_us > tolerance * sum_of(idle).nodes_us) {
-  }
+  constexpr std::chrono::minutes timeout{10};
+  constexpr double tolerance = 1.5;
+  const auto deadline = steady::now() + timeout;
+  std::this_thread::sleep_for(archive_time);
+  while (sum_of(measure_idle(cluster, period)).nodes_us > tolerance * sum_of(idle).nodes_us)
+    if (steady::now() > deadline)
+      give_up("The nodes did not become idle within ten minutes.");
 }
 
 growth_figures measure_results(uint32_t nodes, std::chrono::seconds duration, bool has_feeds) {
@@ -113,11 +118,11 @@ growth_figures measure_results(uint32_t nodes, std::chrono::seconds duration, bo
   constexpr size_t clients = 4'096;
   const scratch_folder folder;
   trial_cluster cluster{folder.path(), partitions, nodes, true};
+  const auto idle_when_empty = measure_idle(cluster, duration);
   result_load results{cluster, league_count, teams};
   if (has_feeds)
     results.subscribe();
-  // By then the entities have been unloaded, and their records archived.
-  std::this_thread::sleep_for(housekeeping_time);
+  wait_until_idle(cluster, idle_when_empty);
   growth_figures out;
   out.statuses = cluster.statuses();
   std::ranges::sort(out.statuses, {}, [](const auto& x) { return x.node().id(); });

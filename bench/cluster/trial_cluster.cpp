@@ -41,7 +41,9 @@ void write_configuration(const std::filesystem::path& file, const std::vector<ui
     out << "    { id = " << i + 1 << ", host = \"127.0.0.1\", port = " << ports[i]
         << ", data-directory = \"" << node_folder(i + 1) << "\" }"
         << (i + 1 < ports.size() ? ",\n" : "\n");
-  out << "  ]\n}\ntouchline {\n  partitions = " << partitions << "\n}\n"
+  // Gateways need long waits, in which unloading entities would pass for idle cost.
+  out << "  ]\n}\ntouchline {\n  partitions = " << partitions
+      << (has_gateways ? "\n  idle-timeout = 1h" : "") << "\n}\n"
       << "caf {\n  scheduler {\n    policy = \"sharing\"\n  }\n"
       << "  middleman {\n    workers = 0\n  }\n}\n";
 }
