@@ -12,6 +12,7 @@ namespace {
 
 connection nodes_of(const cluster_configuration& cluster, std::uint32_t node) {
   connection out;
+  out.own_node = node;
   const auto& own = *cluster.find(node);
   out.nodes.push_back({own.host, own.port});
   for (auto& x : cluster.nodes)

@@ -252,7 +252,7 @@ public:
     connector_
       = std::make_unique<cluster::connector>(*system_, environment_, peers_, hello, options);
     client_ = system_->spawn<cluster::client_actor>(
-      routes_, peers_, leaders_, environment_,
+      routes_, peers_, leaders_, environment_, where.own_node,
       [this](const std::vector<cluster::node_address>& nodes) {
         // One that is alone has no address for others.
         for (auto& node : nodes)

@@ -29,6 +29,9 @@ struct connection {
   /// The data directory of the node that is there, of which the command's user is the owner; empty
   /// for a cluster.
   std::filesystem::path owned;
+  /// The node in this process, which is the first choice for requests that any node can answer; 0
+  /// for none.
+  std::uint32_t own_node = 0;
 };
 
 } // namespace touchline::nodes

@@ -24,7 +24,7 @@ constexpr std::chrono::milliseconds renewal{session_ms / 4};
 
 client_actor::client_actor(caf::actor_config& config, actors::router& routes,
                            std::shared_ptr<peer_table> peers, std::shared_ptr<leader_watch> led,
-                           std::shared_ptr<const peer_environment> connections,
+                           std::shared_ptr<const peer_environment> connections, uint32_t own_node,
                            std::function<void(const std::vector<node_address>&)> found)
   : event_based_actor{config},
     routes_{routes},
@@ -32,7 +32,8 @@ client_actor::client_actor(caf::actor_config& config, actors::router& routes,
     found_{std::move(found)},
     leaders_(routes.partitions()),
     led_{std::move(led)},
-    connections_{std::move(connections)} {}
+    connections_{std::move(connections)},
+    own_node_{own_node} {}
 
 caf::behavior client_actor::make_behavior() {
   return {[this](const peer_up& x) { came(x); },
@@ -179,6 +180,9 @@ void client_actor::learn(const news_input& x) {
 /// A node that is cut off would describe a healthy cluster as having no leaders. The order can
 /// also change while many partitions elect leaders at once.
 void client_actor::put_cut_off_nodes_last() {
+  // Otherwise one node could end up gathering the logs for all gateways.
+  if (links_.is_direct(own_node_))
+    std::ranges::stable_partition(connected_, [this](auto& x) { return x.first == own_node_; });
   size_t most = 0;
   for (const auto& [node, led] : led_for_)
     most = std::max(most, led.size());

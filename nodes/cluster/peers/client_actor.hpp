@@ -57,10 +57,11 @@ struct connected_nodes {
 class client_actor : public caf::event_based_actor {
 public:
   /// Keeps `routes`, `peers` and `led` right; `routes` outlives it. `found` is told where nodes
-  /// are. Relayed connections are those of `connections`.
+  /// are. Relayed connections are those of `connections`. `own_node` is the node in this process,
+  /// or 0.
   client_actor(caf::actor_config& config, actors::router& routes, std::shared_ptr<peer_table> peers,
                std::shared_ptr<leader_watch> led,
-               std::shared_ptr<const peer_environment> connections,
+               std::shared_ptr<const peer_environment> connections, uint32_t own_node,
                std::function<void(const std::vector<node_address>&)> found);
 
   caf::behavior make_behavior() override;
@@ -117,6 +118,7 @@ private:
   /// Of that map.
   std::vector<uint32_t> nodes_;
   std::shared_ptr<const peer_environment> connections_;
+  uint32_t own_node_;
   link_map links_{0};
   relay_calls relay_calls_{this};
   bool watches_links_ = false;
