@@ -99,7 +99,12 @@ test('/metrics names a private league only to accounts that may read it', async 
   const open = await shownTo(undefined, 1);
   assert.doesNotMatch(open, /zq/u);
   assert.match(open, /^touchline_subscription_lag\{subscription="feed-of-town",tenant="town"\} \d+$/mu);
-  assert.match(open, /^touchline_front_withheld_series 2$/mu);
+  // Each node reports the subscriptions that it leads.
+  const withheld = open.match(/(?<=^touchline_front_withheld_series )\d+$/gmu);
+  assert.equal(
+    withheld.reduce((sum, x) => sum + Number(x), 0),
+    2
+  );
   const whole = await shownTo('prometheus', all.length);
   assert.doesNotMatch(whole, /^touchline_front_withheld_series [^0]/mu);
   assert.deepEqual(tenantsIn(await shownTo('zqkids/admin', 2)), ['town', 'zqkids']);

@@ -116,7 +116,9 @@ test('each group, and each view without groups, is built on three gateways', asy
   );
   await pause(5000);
   const rules = await statuses('league-rules');
-  const { rows } = JSON.parse(await cluster.run('', 'shell', '--format', 'json', '-c', 'view league-rules --limit 1000'));
+  const { rows } = JSON.parse(
+    await cluster.run('', 'shell', '--format', 'json', '-c', 'view league-rules --limit 1000')
+  );
   assert.equal(sum(rules.map(x => x.rows)), 3 * rows.length);
   assert.ok(rules.every(x => x.percent_held > 30 && x.percent_held < 45));
   const whole = await statuses('touchline.global-accounts');
