@@ -158,7 +158,8 @@ test('a hidden name and an erased person are gone from every gateway', async () 
   assert.equal(await countAt(undefined, team, 'Quillash'), 0);
 
   assert.equal(await countAt('op', people, 'Quilloak'), running.length);
-  await send('POST', `/v1/leagues/${league}/teams`, { team: 'elm', name: 'elm', squad: [{ name: 'Dua Wren' }] });
+  // Only the league's own gateways hear of a new account.
+  await send('POST', '/v1/accounts', { account: `${league}/dua`, name: 'Dua Wren', role: 'VIEWER' });
   assert.equal(await countAt('op', people, 'Dua Wren'), running.length);
   const { id: person } = (await send('GET', people)).people.find(x => x.name === 'Una Quilloak');
   await send('POST', `${people}/${person}/erasure`, { confirm: person });
