@@ -98,7 +98,7 @@ tl::expected<bool, refusal> feed_collector::collect(const WantedFeeds& wanted) {
     logs_.seek({});
   }
   return find_log_ends()
-    .and_then([this] { return scan(); })
+    .and_then([this] { return scan_unless_paused(); })
     .and_then([this] { return follow_logs(); })
     .and_then([this](bool has_more) {
       return read_lists().and_then([this] { return delete_orphans(); }).map([has_more] {
@@ -130,6 +130,17 @@ tl::expected<void, refusal> feed_collector::find_log_ends() {
     feed.needs_scan = feed.needs_list = true;
   may_have_orphans_ = true;
   return {};
+}
+
+tl::expected<void, refusal> feed_collector::scan_unless_paused() {
+  const auto& time = actors::system_clock();
+  const auto began_ms = time.steady_ms();
+  if (began_ms < scans_paused_until_ms_)
+    return {};
+  auto done = scan();
+  if (const auto took_ms = time.steady_ms() - began_ms; took_ms > long_feed_scan_ms)
+    scans_paused_until_ms_ = began_ms + took_ms + std::min(4 * took_ms, max_feed_scan_pause_ms);
+  return done;
 }
 
 tl::expected<void, refusal> feed_collector::scan() {

@@ -21,6 +21,12 @@ namespace touchline::nodes {
 /// Every feed is compared with the store this often, although the logs showed no gap.
 inline constexpr int64_t feed_scan_interval_ms = int64_t{60} * 60'000;
 
+/// After scanning for longer than the first of these, a collector only follows the logs for four
+/// times as long, up to the second. Each change of a leader causes a scan, and scans without a
+/// pause could overload a busy cluster into further elections.
+inline constexpr int64_t long_feed_scan_ms = 1'000;
+inline constexpr int64_t max_feed_scan_pause_ms = 10'000;
+
 /// What the collector knows of a feed.
 struct collected_feed {
   uint64_t length = 0;
@@ -51,6 +57,7 @@ private:
 
   void select_records();
   tl::expected<void, refusal> find_log_ends();
+  tl::expected<void, refusal> scan_unless_paused();
   tl::expected<void, refusal> scan();
   tl::expected<void, refusal> scan_tenant(const std::string& tenant);
   tl::expected<bool, refusal> follow_logs();
@@ -72,6 +79,7 @@ private:
   /// An account or a tenant may have been deleted.
   bool may_have_orphans_ = true;
   int64_t next_scan_ms_ = 0;
+  int64_t scans_paused_until_ms_ = 0;
   uint64_t scans_ = 0;
 };
 
