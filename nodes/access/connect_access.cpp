@@ -3,6 +3,7 @@
 #include "actors/runtime/time/clock.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "nodes/access/future_request.hpp"
 #include "nodes/access/remote_store.hpp"
 #include "nodes/application/application_name.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
@@ -96,15 +97,7 @@ private:
   template <class Answer, class Question>
   std::future<std::optional<Answer>> request(Question question,
                                              std::chrono::milliseconds patience) const {
-    auto promise = std::make_shared<std::promise<std::optional<Answer>>>();
-    auto out = promise->get_future();
-    system_.spawn([client = client_, question = std::move(question), patience,
-                   promise](caf::event_based_actor* self) {
-      self->request(client, patience, question)
-        .then([promise](Answer& x) { promise->set_value(std::move(x)); },
-              [promise](const caf::error&) { promise->set_value(std::nullopt); });
-    });
-    return out;
+    return future_request<Answer>(system_, client_, std::move(question), patience);
   }
 
   /// Nothing as well when nobody wants the answer any more.

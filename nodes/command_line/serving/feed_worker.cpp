@@ -84,10 +84,8 @@ tl::expected<void, refusal> feed_worker::read_wanted() {
   const std::string address{actors::wanted_feeds_address};
   const bool is_here = leads_list_of_feeds();
   if (!is_here)
-    if (auto connected = connect(); !connected)
+    if (auto connected = connect(); !connected || access_->partition_without_leader())
       return connected;
-  if (!is_here && access_->partition_without_leader())
-    return {};
   const auto& from = is_here ? host_.runtime.store() : access_->store();
   const auto position = from.last_position(address).value_or(wanted_position_);
   if (position != wanted_position_)

@@ -2,6 +2,7 @@
 
 #include "actors/runtime/time/clock.hpp"
 #include "nodes/application/installed_views.hpp"
+#include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/cluster/reads/view_messages.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "touchline/signing.hpp"
@@ -128,7 +129,7 @@ private:
     *request.mutable_view() = x.read;
     request.mutable_address()->Add(wanted_.addresses.begin(), wanted_.addresses.end());
     request.set_timeout_ms(timeout_ms);
-    std::map<uint32_t, std::future<cluster::Reply>> pending;
+    std::map<uint32_t, view_peers::future_reply> pending;
     for (const auto& [node, slots] : plan) {
       if (node == routes_.peers.self())
         continue;
@@ -148,7 +149,8 @@ private:
       while (reply.wait_for(slot_poll_pause) != std::future_status::ready)
         if (routes_.is_closed || routed_reader_ms() > x.deadline_ms)
           return tl::unexpected{nodes::views_unavailable()};
-      if (auto taken = take_reply(x, node, plan.at(node), reply.get()); !taken)
+      auto answered = reply.get().value_or(cluster::failed(UNAVAILABLE, {}));
+      if (auto taken = take_reply(x, node, plan.at(node), std::move(answered)); !taken)
         return taken;
     }
     return {};

@@ -10,6 +10,7 @@
 #include <functional>
 #include <future>
 #include <mutex>
+#include <optional>
 
 namespace touchline::front {
 
@@ -32,9 +33,11 @@ public:
     return std::invoke(use, roster_);
   }
 
-  /// Sends a read to a node's gateway. The reply comes within the timeout, and is UNAVAILABLE if
-  /// the node has sent none.
-  std::future<cluster::Reply> ask(uint32_t node, cluster::SlotRead read, int64_t timeout_ms);
+  /// Nothing if the node has not answered in time.
+  using future_reply = std::future<std::optional<cluster::Reply>>;
+
+  /// Sends a read to a node's gateway.
+  future_reply ask(uint32_t node, cluster::SlotRead read, int64_t timeout_ms);
 
   /// Reads that were sent to other gateways, and those of them that failed.
   std::atomic<uint64_t> sent = 0;
