@@ -3,6 +3,7 @@ import '../../support/simulator/on_simulator.mjs';
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { eventually, pause, RealCluster } from '../../support/cluster/real_cluster.mjs';
+import { FinishedLeague, next as nextSeason } from '../../support/league/finished_league.mjs';
 import { addAccount } from '../../support/league/old_leagues.mjs';
 import { password, Server } from '../../support/league/privacy_league.mjs';
 
@@ -169,6 +170,33 @@ test('a hidden name and an erased person are gone from every gateway', async () 
   );
   assert.equal(await countAt('op', people, 'Quilloak'), 0);
   assert.equal(await countAt('op', `/v1/pyramids/${league}/duplicates`, 'Quilloak'), 0);
+});
+
+test("every gateway's lists follow a new club, a rollover, its undo and a deletion", async () => {
+  const league = await new FinishedLeague(send, 'glen').create();
+  const assertShown = (target, text, isShown) =>
+    eventually(
+      async () => (await gateways[1].ask(undefined, 'GET', target)).text.includes(text) === isShown,
+      text
+    ).then(() => atEach(async x => assert.equal((await x.ask(undefined, 'GET', target)).text.includes(text), isShown)));
+  const [list, search] = ['/v1/leagues?pyramid=glen', '/v1/search?q=wanderers'];
+  await assertShown(search, 'glen', false);
+  // No cache but the list of leagues needs a club's records.
+  await send('POST', '/v1/pyramids/glen/clubs', { name: 'Wanderers', teams: ['ash', 'bay'] });
+  await assertShown(search, 'glen', true);
+  await assertShown(list, nextSeason, false);
+  await send('POST', league.rollover, {});
+  await assertShown(list, nextSeason, true);
+  const undo = () => gateways[1].ask('op', 'POST', `${league.rollover}/undo`, {});
+  await eventually(async () => (await undo()).status < 300, 'the rollover can be undone');
+  await assertShown(list, nextSeason, false);
+  await send('POST', '/v1/pyramids/glen/deletion', { confirm: 'glen', grace_days: 0 });
+  await assertShown(search, 'glen', false);
+});
+
+test('a read across groups refuses a wrong cursor with the reason', async () => {
+  const shown = cluster.run('', 'shell', '-c', 'view league --after nonsense');
+  await assert.rejects(shown, /`after` is not valid/u);
 });
 
 test('each feed is collected by the node that leads its subscriptions', async () => {
