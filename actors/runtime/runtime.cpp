@@ -22,7 +22,7 @@ runtime::runtime(caf::actor_system& system, runtime_setup setup, storage::store&
     kinds_{std::move(setup.kinds)},
     time_{*setup.time},
     routes_{std::make_unique<router>(setup.options.partitions)},
-    metrics_{std::make_unique<runtime_metrics>(system)} {}
+    metrics_{std::make_unique<runtime_metrics>(system, setup.options.partitions)} {}
 
 void runtime::host(runtime_setup setup, replicated_storage storage) {
   auto entities = std::make_shared<entity_environment>();

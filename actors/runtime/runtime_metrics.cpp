@@ -32,7 +32,7 @@ void add_message_counters(caf::telemetry::metric_family_impl<caf::telemetry::int
 
 } // namespace
 
-runtime_metrics::runtime_metrics(caf::actor_system& system)
+runtime_metrics::runtime_metrics(caf::actor_system& system, uint32_t partitions)
   : handled(catalogue_data::messages().back().number),
     refused(handled.size()),
     duration_of_(handled.size()) {
@@ -50,6 +50,18 @@ runtime_metrics::runtime_metrics(caf::actor_system& system)
   add_message_counters(*handled_family, handled);
   add_message_counters(*refused_family, refused);
   records = counter("records", "Records committed.");
+  auto* load_family = registry.counter_family(
+    "touchline", "partition-load", {"partition"},
+    "Messages that the partition handled on this node, plus one for every 0.1 ms in handlers.", "1",
+    true);
+  auto* records_family
+    = registry.counter_family("touchline", "partition-records", {"partition"},
+                              "Records committed while this node led the partition.", "1", true);
+  for (uint32_t i = 0; i < partitions; ++i) {
+    const auto label = std::to_string(i);
+    partition_load.push_back(load_family->get_or_add({{"partition", label}}));
+    partition_records.push_back(records_family->get_or_add({{"partition", label}}));
+  }
   duplicates = counter("duplicates", "Duplicate messages, which had already been handled.");
   redeliveries = counter("redeliveries", "Messages delivered again.");
   cached_reads = counter("cached-reads", "Reads that an entity answered from its cache.");

@@ -16,7 +16,7 @@ namespace touchline::actors {
 
 /// The runtime's counters and gauges. Thread safe; live as long as the actor system.
 struct runtime_metrics {
-  explicit runtime_metrics(caf::actor_system& system);
+  runtime_metrics(caf::actor_system& system, uint32_t partitions);
 
   /// A message of this catalogue number was handled, so long after it had come to its partition.
   void observe(uint32_t number, double seconds);
@@ -27,6 +27,9 @@ struct runtime_metrics {
   /// Messages that were refused, by catalogue number less one.
   std::vector<caf::telemetry::int_counter*> refused;
   caf::telemetry::int_counter* records;
+  /// By partition, while this node led it: its `load_total`, and its records.
+  std::vector<caf::telemetry::int_counter*> partition_load;
+  std::vector<caf::telemetry::int_counter*> partition_records;
   /// Commands that were answered with their first answer again, and messages between entities that
   /// came twice.
   caf::telemetry::int_counter* duplicates;

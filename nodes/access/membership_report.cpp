@@ -1,5 +1,6 @@
 #include "nodes/access/membership_report.hpp"
 
+#include "nodes/cluster/balance/load_moves.hpp"
 #include "nodes/cluster/health/troubles.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/map_revisions.hpp"
@@ -64,6 +65,21 @@ pin_wording wording_of(cluster::PinState state) {
   // A later release may know more reasons.
   return cluster::PinState_IsValid(state) ? all.at(static_cast<size_t>(state))
                                           : pin_wording{"unknown", "cannot lead"};
+}
+
+json load_move_json(const cluster::ReplicaStatus& replica) {
+  if (!replica.has_load_move())
+    return {};
+  const auto& x = replica.load_move();
+  return {{"time_ms", x.time_ms()},
+          {"moved", x.is_of_leader() ? "leader" : "replica"},
+          {"from", x.from()},
+          {"to", x.to()},
+          {"replaced", x.replaced() == 0 ? json{} : json(x.replaced())},
+          {"from_load", x.from_load()},
+          {"to_load", x.to_load()},
+          {"partition_load", x.partition_load()},
+          {"reason", cluster::reason_text(x)}};
 }
 
 } // namespace
@@ -351,6 +367,7 @@ json partitions_json(const replicas_by_partition& partitions) {
       {"lag", summary.lag},       {"last_snapshot", summary.last_snapshot},
       {"silent", summary.silent}, {"replicas", json::object()}};
     entry["pin"] = pin_json(summary.newest.pinned(), summary.newest.pin_state());
+    entry["load_move"] = load_move_json(summary.newest);
     for (auto& [node, x] : replicas)
       entry["replicas"][std::to_string(node)] = to_json(x);
     out.push_back(std::move(entry));

@@ -6,7 +6,7 @@ touchline_protos(node_protos nodes/cluster/cluster.proto nodes/cluster/replica.p
 target_link_libraries(touchline_node_protos PUBLIC touchline_runtime_protos)
 
 touchline_batch(warm . admin compatibility purge)
-touchline_batch(warm health)
+touchline_batch(warm health balance)
 touchline_batch(hot replicas replicas/parts reads)
 touchline_library(cluster HEADERS actor
   LINKS touchline_consensus touchline_security touchline_records touchline_views touchline_telemetry touchline_node_protos CAF::io CAF::openssl)

@@ -575,6 +575,8 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
     }
     env.peer_files = cluster::peer_files(setup.config_file, data_directory_, setup.id);
     env.replication = config.cluster->replicas;
+    if (config.cluster->balance_by_load)
+      env.balance_threshold = config.cluster->balance_threshold;
     env.readiness = std::make_shared<cluster::node_readiness>();
     if (config.cluster->shares_certificate())
       env.shared_certificate_host = self_->host();

@@ -106,6 +106,8 @@ struct node_environment {
   std::string cluster;
   uint32_t partitions = 1;
   uint32_t replication = 1;
+  /// See `with_load_moves`. Nothing if this node takes no part in balancing by load.
+  std::optional<uint32_t> balance_threshold;
   /// This node, as it would join.
   Node self;
   /// Nodes of the configuration other than this one: those that must be empty before a cluster is

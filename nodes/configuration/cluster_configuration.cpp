@@ -423,6 +423,8 @@ cluster_configuration read_cluster(settings_file& file, const std::filesystem::p
   if (!out.peers && from.has("zone"))
     from.refuse("zone", "needs cluster.peers; with cluster.nodes, give each node its own zone");
   from.optional_flag("may-create", out.may_create);
+  from.optional_flag("balance-by-load", out.balance_by_load);
+  from.optional_number("balance-threshold", 1, 100'000'000, out.balance_threshold);
   read_replicas(from, out);
   out.leader_zone = read_zone(from, "leader-zone");
   zone_layout zones{out.replicas, out.leader_zone};

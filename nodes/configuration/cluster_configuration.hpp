@@ -128,6 +128,9 @@ struct cluster_configuration {
   std::optional<peer_pattern> peers = {};
   /// If false, empty nodes only ever join.
   bool may_create = true;
+  /// Whether leaders and replicas move by load, and the load of a node from which they do.
+  bool balance_by_load = true;
+  uint32_t balance_threshold = 200;
 
   /// Whether the nodes of a pattern all use one certificate.
   bool shares_certificate() const {

@@ -1,13 +1,16 @@
 #include "nodes/reports/cluster_reports.hpp"
 
+#include "nodes/cluster/balance/load_moves.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/map_revisions.hpp"
+#include "nodes/records/flow_text.hpp"
 #include "text/program_name.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 
 namespace touchline::reports {
 
@@ -128,8 +131,6 @@ void add_pin_columns(text_table& table, const nodes::replicas_by_partition& part
   }
 }
 
-} // namespace
-
 std::string pin_notes(const nodes::replicas_by_partition& partitions) {
   std::string out;
   for (const auto& [partition, replicas] : partitions) {
@@ -143,6 +144,28 @@ std::string pin_notes(const nodes::replicas_by_partition& partitions) {
     out += '\n';
   }
   return out;
+}
+
+std::string load_move_notes(const nodes::replicas_by_partition& partitions) {
+  std::map<uint64_t, std::string> by_version;
+  for (const auto& [partition, replicas] : partitions)
+    if (const auto newest = nodes::summary_of(replicas).newest; newest.has_load_move()) {
+      const auto& move = newest.load_move();
+      const auto time = nodes::time_text(move.time_ms());
+      by_version[move.map_version()]
+        += fmt::format("At {} UTC, {}, because {}.\n", time.substr(0, time.find('.')),
+                       cluster::move_text(partition, move), cluster::reason_text(move));
+    }
+  std::string out;
+  for (const auto& [version, lines] : by_version)
+    out += lines;
+  return out;
+}
+
+} // namespace
+
+std::string placement_notes(const nodes::replicas_by_partition& partitions) {
+  return pin_notes(partitions) + load_move_notes(partitions);
 }
 
 report nodes_report(nodes::cluster_access& access, const std::vector<cluster::NodeStatus>& asked) {
@@ -196,7 +219,7 @@ report partitions_report(const nodes::cluster_access& access,
   // The text has no room for two more columns, which are empty in most rows.
   auto wide = table;
   add_pin_columns(wide, partitions);
-  return report{std::move(data), std::move(table), {}, pin_notes(partitions), to_csv(wide)};
+  return report{std::move(data), std::move(table), {}, placement_notes(partitions), to_csv(wide)};
 }
 
 } // namespace touchline::reports

@@ -129,7 +129,8 @@ std::vector<command> cluster_family() {
      "Lag is the number of log entries that the slowest reachable replica has yet to apply.\n"
      "Last snapshot is the index up to which the log has been compacted. A partition without a\n"
      "leader is unavailable: use `nodes` to check that a majority of its voters is up.\n"
-     "Pinned partitions are listed below the table, with the reason if a pin is yielding.",
+     "Pinned partitions are listed below the table, with the reason if a pin is yielding.\n"
+     "So are the leaders and replicas that have moved by load, with the loads that caused it.",
      "partitions",
      nullptr,
      show_partitions},

@@ -471,6 +471,17 @@ declare namespace Api {
             lag: number;
             last_snapshot: number;
             leader: number | null;
+            load_move: {
+                from: number;
+                from_load: number;
+                moved: string;
+                partition_load: number;
+                reason: string;
+                replaced: number | null;
+                time_ms: number;
+                to: number;
+                to_load: number;
+            } | null;
             partition: number;
             pin: {
                 node: number;

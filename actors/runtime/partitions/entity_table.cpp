@@ -99,8 +99,10 @@ waiting_message entity_table::finish_message(entity_slot& x, const entity_outcom
   x.failures_in_a_row = 0;
   ++x.handled;
   // Nodes read the list of operators for every question, including those of `top`.
-  if (number_of_message(message.content) != number_of<AuditGet>)
+  if (number_of_message(message.content) != number_of<AuditGet>) {
     x.load.add(interval_, outcome.handler_time);
+    load_.add(outcome.handler_time);
+  }
   x.has_stale_size = x.has_stale_size || outcome.kind == outcome_kind::recorded;
   x.position = std::max(x.position, outcome.position);
   touch(x);

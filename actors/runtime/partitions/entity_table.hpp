@@ -138,6 +138,9 @@ public:
   /// Starts the next interval of the load meters, if it is due.
   void tick() { interval_.advance(time_.steady_ms()); }
 
+  /// The load of all entities since the last call.
+  int64_t take_load() { return load_.take(); }
+
   /// The answers to an operator's questions; see inspection.hpp.
   entity_rows rows(const entity_rows_query& query) const;
   census take_census() const;
@@ -164,6 +167,7 @@ private:
   restart_tracker restarts_;
   int64_t started_ms_;
   load_interval interval_;
+  load_total load_;
 };
 
 } // namespace touchline::actors

@@ -75,4 +75,23 @@ private:
   counts earlier_;
 };
 
+/// The work of a partition's entities, in the unit by which leaders are balanced (ADR 151).
+class load_total {
+public:
+  /// What a message is assumed to cost outside its handler, and so the unit of load.
+  static constexpr std::chrono::microseconds unit{100};
+
+  void add(std::chrono::nanoseconds handler_time) { work_ += unit + handler_time; }
+
+  /// The whole units since the last call.
+  int64_t take() {
+    const auto units = work_ / unit;
+    work_ %= unit;
+    return units;
+  }
+
+private:
+  std::chrono::nanoseconds work_ = {};
+};
+
 } // namespace touchline::actors

@@ -374,6 +374,7 @@ void partition_actor::release(pending_outcome&& entry, std::vector<acknowledgeme
 
 void partition_actor::release_record(pending_outcome& entry) {
   metrics_.records->inc();
+  metrics_.partition_records[scope_.index]->inc();
   loads_.note_record(entry);
   if (entry.set_aside) {
     metrics_.dead_letters->inc();
@@ -640,6 +641,7 @@ void partition_actor::tick() {
     wake_entities();
   continue_waking();
   entities_.tick();
+  metrics_.partition_load[scope_.index]->inc(entities_.take_load());
   commands_.tick();
   report_overdue();
   continue_archiving();

@@ -1,6 +1,7 @@
 #include "nodes/cluster/membership/cluster_map.hpp"
 
 #include "messages/runtime/revision.hpp"
+#include "nodes/cluster/balance/load_moves.hpp"
 #include "nodes/cluster/health/troubles.hpp"
 #include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/cluster/membership/pinned_nodes.hpp"
@@ -11,6 +12,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <tuple>
 
 namespace touchline::cluster {
 
@@ -170,6 +172,33 @@ std::vector<uint32_t> hosts_in(const ClusterMap& map, NodeState state) {
   return out;
 }
 
+/// All that `place` needs to know about the nodes.
+using host_list = std::vector<std::tuple<uint32_t, NodeState, std::string, std::string>>;
+
+host_list hosts_of(const ClusterMap& map) {
+  host_list out;
+  for (const auto& node : map.node())
+    if (node.hosts())
+      out.emplace_back(node.id(), node.state(), node.zone(), node.leader_zone());
+  return out;
+}
+
+void cancel_pins_to_removed_nodes(ClusterMap& map) {
+  for (auto& placement : *map.mutable_placement())
+    if (!find_node(map, placement.pinned()))
+      placement.clear_pinned();
+}
+
+/// Moves by load last until the nodes that hold partitions change. So they survive a rolling
+/// upgrade, and gateways that come and go.
+void finish_change(ClusterMap& map, const host_list& hosts_before) {
+  map.set_version(map.version() + 1);
+  if (has_load_moves(map) && hosts_of(map) == hosts_before)
+    cancel_pins_to_removed_nodes(map);
+  else
+    place(map);
+}
+
 void remember_removed(ClusterMap& map, const Node& node) {
   constexpr int most = 256;
   auto& removed = *map.mutable_removed();
@@ -238,6 +267,7 @@ tl::expected<ClusterMap, refusal> with_node(ClusterMap map, const Node& node, bo
     return tl::unexpected<refusal>{{CONFLICT, "Node " + std::to_string(node.id())
                                                 + " was removed from the cluster. Empty its data "
                                                   "directory to let it join as a new node."}};
+  const auto hosts_before = hosts_of(map);
   auto* known = find_node(map, node.id());
   if (!known && map.max_node() != 0 && node.id() > map.max_node())
     return tl::unexpected<refusal>{
@@ -265,8 +295,7 @@ tl::expected<ClusterMap, refusal> with_node(ClusterMap map, const Node& node, bo
       map.set_standalone_revision(std::max(map.standalone_revision(), used));
     *known = changed;
   }
-  map.set_version(map.version() + 1);
-  place(map);
+  finish_change(map, hosts_before);
   return map;
 }
 
@@ -287,6 +316,7 @@ tl::expected<ClusterMap, refusal> with_wish(ClusterMap map, const ChangeNode& wi
   if (loses_vote && node->state() == ACTIVE)
     return tl::unexpected<refusal>{
       {CONFLICT, name + " is still connected and active. Drain it or stop it first."}};
+  const auto hosts_before = hosts_of(map);
   if (wish.wish() == ChangeNode::REMOVE) {
     remember_removed(map, *node);
     auto* nodes = map.mutable_node();
@@ -294,8 +324,7 @@ tl::expected<ClusterMap, refusal> with_wish(ClusterMap map, const ChangeNode& wi
   } else {
     node->set_state(wish.wish() == ChangeNode::DRAIN ? DRAINING : ACTIVE);
   }
-  map.set_version(map.version() + 1);
-  place(map);
+  finish_change(map, hosts_before);
   if (loses_vote && hosts)
     if (auto refused = check_majorities(map, wish.node(), is_there))
       return tl::unexpected{std::move(*refused)};
@@ -324,8 +353,7 @@ tl::expected<ClusterMap, refusal> with_max_node(const ClusterMap& map, uint32_t 
       next.add_readmitted(server);
   if (next.SerializeAsString() == map.SerializeAsString())
     return next;
-  next.set_version(map.version() + 1);
-  place(next);
+  finish_change(next, hosts_of(map));
   return next;
 }
 
@@ -345,10 +373,10 @@ void place(ClusterMap& map) {
     chosen = spread_over_zones(map, wanted);
   }
   choose_leaders(map, chosen);
+  cancel_pins_to_removed_nodes(map);
   for (size_t i = 0; i < chosen.size(); ++i) {
     auto& placement = *map.mutable_placement(static_cast<int>(i));
-    if (!find_node(map, placement.pinned()))
-      placement.clear_pinned();
+    placement.clear_load_move();
     // After the balancing, so that a pin displaces no other partition's leader.
     std::ranges::rotate(chosen[i], std::ranges::find(chosen[i], pinned_leader(map, placement)));
     placement.clear_node();
@@ -382,8 +410,7 @@ tl::expected<ClusterMap, refusal> with_finished_upgrade(ClusterMap map, const No
     return map;
   use_revisions_of(map, newest);
   map.set_upgraded(true);
-  map.set_version(map.version() + 1);
-  place(map);
+  finish_change(map, hosts_of(map));
   return map;
 }
 

@@ -51,7 +51,8 @@ tl::expected<ClusterMap, refusal> with_max_node(const ClusterMap& map, uint32_t 
 /// possible, spread evenly; leaders spread evenly over them. Draining nodes keep a replica only
 /// while there are too few others, and lead nothing then. With zones, see `spread_over_zones`;
 /// leaders are then in the leader zone if it has an active node. A pinned partition has a replica
-/// on its `pinned_leader`, which comes first. Pins to removed nodes are cancelled.
+/// on its `pinned_leader`, which comes first. Pins to removed nodes are cancelled, and so are
+/// all moves by load.
 void place(ClusterMap& map);
 
 /// Zones need a finished upgrade, because a controller of 0.2.0 would place replicas without them.

@@ -1,6 +1,7 @@
 #include "nodes/cluster/membership/leader_pins.hpp"
 
 #include "messages/runtime/revision.hpp"
+#include "nodes/cluster/balance/load_moves.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/map_revisions.hpp"
 
@@ -35,13 +36,17 @@ std::optional<refusal> check_pinned_node(const ClusterMap& map, uint32_t id,
 }
 
 /// Takes only this partition's replicas from a new placement, so that nothing else moves.
+void place_only(ClusterMap& map, int partition) {
+  auto placed = map;
+  place(placed);
+  *map.mutable_placement(partition) = placed.placement(partition);
+}
+
 void lead_from_pinned_node(ClusterMap& map, int partition) {
   auto& placement = *map.mutable_placement(partition);
-  if (std::ranges::count(placement.node(), placement.pinned()) == 0) {
-    auto placed = map;
-    place(placed);
-    placement = placed.placement(partition);
-  }
+  placement.clear_load_move();
+  if (std::ranges::count(placement.node(), placement.pinned()) == 0)
+    place_only(map, partition);
   auto& nodes = *placement.mutable_node();
   std::rotate(nodes.begin(), std::ranges::find(nodes, placement.pinned()), nodes.end());
 }
@@ -89,10 +94,12 @@ tl::expected<ClusterMap, refusal> with_pin(ClusterMap map, const PinPartition& p
   const auto partition = static_cast<int>(pin.partition());
   map.mutable_placement(partition)->set_pinned(pin.node());
   map.set_version(map.version() + 1);
-  if (pin.node() == 0)
-    place(map);
-  else
+  if (pin.node() != 0)
     lead_from_pinned_node(map, partition);
+  else if (has_load_moves(map))
+    place_only(map, partition);
+  else
+    place(map);
   return map;
 }
 

@@ -104,6 +104,7 @@ void node_actor::tick() {
       join();
   }
   keep_schema();
+  balance_load();
   answer_wishes();
   settle_rivalries();
   watch_links();

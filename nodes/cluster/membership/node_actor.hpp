@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodes/cluster/admin/gateway_relay.hpp"
+#include "nodes/cluster/balance/load_history.hpp"
 #include "nodes/cluster/health/handler_watch.hpp"
 #include "nodes/cluster/health/node_watch.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
@@ -174,6 +175,11 @@ private:
   pin_obstacles find_pin_obstacles() const;
   void watch_pins();
 
+  // -- node_balance.cpp ---------------------------------------------------------------------------
+
+  LoadReport report_load() const;
+  void balance_load();
+
   // -- node_queries.cpp ---------------------------------------------------------------------------
 
   bool is_for_desk(const serve_request& x) const;
@@ -221,6 +227,8 @@ private:
   ClusterMap map_;
   /// As the replicas were last told.
   pin_obstacles pin_obstacles_;
+  load_history loads_;
+  uint64_t load_moves_ = 0;
   /// A cluster that is being born: its first rows are on their way to the disk.
   struct founding {
     ClusterMap map;

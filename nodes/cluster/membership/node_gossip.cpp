@@ -47,6 +47,8 @@ void node_actor::take_news(const news_input& x) {
   settle_rivalries();
   if (environment_->peers->at(x.who.node) == from)
     links_.hear(x.who.node, x.news, now_ms());
+  if (x.news.has_load() && !peer->waits)
+    loads_.hear(x.who.node, x.news.load());
   if (x.news.has_map())
     take_map(x.news.map());
   for (auto& leader : x.news.leader())
@@ -70,6 +72,8 @@ News node_actor::news_for(const known_peer& peer) const {
       news.set_gateway_build(nodes::view_build());
     directory_.introduce(news);
     handlers_.introduce(news);
+    if (environment_->balance_threshold && peer.who.node == leaders_[0].node)
+      *news.mutable_load() = report_load();
   }
   for (uint32_t i = 0; i < environment_->partitions; ++i)
     if (!is_led(i))

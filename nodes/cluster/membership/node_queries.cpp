@@ -5,6 +5,7 @@
 #include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/cluster/admin/store_reader.hpp"
+#include "nodes/cluster/balance/load_moves.hpp"
 #include "nodes/cluster/reads/replica_reads.hpp"
 #include "nodes/security/key_fingerprint.hpp"
 
@@ -182,7 +183,9 @@ caf::result<Reply> node_actor::serve_status() {
     ++all->open;
     request(replica, std::chrono::seconds{5}, replica_status_query{})
       .then(
-        [all](ReplicaStatus& x) {
+        [this, all](ReplicaStatus& x) {
+          if (const auto* move = load_move_of(map_, x.partition()))
+            *x.mutable_load_move() = *move;
           *all->reply.mutable_status()->add_replica() = std::move(x);
           all->done();
         },

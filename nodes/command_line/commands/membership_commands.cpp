@@ -169,7 +169,7 @@ int print_partitions(const common_options& options) {
     }
     std::cout << std::setw(9) << partition << std::setw(6) << term << line.str() << '\n';
   }
-  return print_result(reports::pin_notes(partitions));
+  return print_result(reports::placement_notes(partitions));
 }
 
 int change_node(const common_options& options, cluster::ChangeNode::Wish wish, uint32_t node) {

@@ -85,11 +85,28 @@ json pin_schema() {
   return with_description("The partition's pin, or null if it has none.", std::move(pin));
 }
 
+json load_move_schema() {
+  auto move = object_of(
+    {{"time_ms", number("When it was decided, in milliseconds since 1970.")},
+     {"moved", text("Either leader or replica.")},
+     {"from", number("The ID of the node that was too busy.")},
+     {"to", number("The ID of the node that took the work.")},
+     {"replaced", or_null("integer", "The node that gave up its replica, or null if none did.")},
+     {"from_load", number("The busy node's load, or its records a second if a replica moved.")},
+     {"to_load", number("The same for the node that took the work.")},
+     {"partition_load", number("The partition's part of from_load.")},
+     {"reason", text("Why it moved.")}});
+  move["type"] = json::array({"object", "null"});
+  return with_description("The move by load that placed the partition, or null if none did.",
+                          std::move(move));
+}
+
 json partitions_schema() {
   auto partition
     = object_of({{"partition", number()},
                  {"leader", or_null("integer", "The ID of the leader, or null if there is none.")},
                  {"pin", pin_schema()},
+                 {"load_move", load_move_schema()},
                  {"lag", number("The replication lag, in log entries.")},
                  {"last_snapshot", number()},
                  {"silent", list_of(number("A node ID."))},

@@ -120,7 +120,7 @@ struct lone_partition {
   caf::actor_system system{config};
   caf::scoped_actor client{system};
   caf::scoped_actor server{system};
-  actors::runtime_metrics metrics{system};
+  actors::runtime_metrics metrics{system, 1};
   storage::memory_store store;
   actors::entity_kinds kinds = test_kinds();
   actors::router routes{1};

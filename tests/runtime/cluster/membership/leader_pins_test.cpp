@@ -33,24 +33,6 @@ tl::expected<ClusterMap, refusal> try_pin(const ClusterMap& map, uint32_t partit
   return with_pin(map, pin, [down](const Node& x) { return x.id() != down; });
 }
 
-std::vector<uint32_t> holders(const ClusterMap& map, uint32_t partition) {
-  const auto& nodes = map.placement(static_cast<int>(partition)).node();
-  return {nodes.begin(), nodes.end()};
-}
-
-/// How many replicas each zone has, without the zones' names.
-std::multiset<int> spread_of(const ClusterMap& map, uint32_t partition) {
-  std::map<std::string, int> counts;
-  for (const auto id : holders(map, partition)) {
-    const auto& zone = find_node(map, id)->zone();
-    ++counts[zone.empty() ? std::to_string(id) : zone];
-  }
-  std::multiset<int> out;
-  for (const auto& [zone, count] : counts)
-    out.insert(count);
-  return out;
-}
-
 /// Nodes 1, 2 and 3 vote, and the partition is pinned to node 1.
 uint32_t preferred_by(uint32_t leader, pin_obstacles obstacles, zone_layout layout = {}) {
   group_view group;

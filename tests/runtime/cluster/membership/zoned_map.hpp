@@ -4,8 +4,11 @@
 #include "messages/runtime/revision.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 
+#include <map>
+#include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace touchline::testing {
 
@@ -43,6 +46,24 @@ inline cluster::ClusterMap after_change(const cluster::ClusterMap& map, uint32_t
   change.set_node(node);
   change.set_wish(wish);
   return cluster::with_wish(map, change, [](const cluster::Node&) { return false; }).value_or(map);
+}
+
+inline std::vector<uint32_t> holders(const cluster::ClusterMap& map, uint32_t partition) {
+  const auto& nodes = map.placement(static_cast<int>(partition)).node();
+  return {nodes.begin(), nodes.end()};
+}
+
+/// How many replicas each zone has, without the zones' names.
+inline std::multiset<int> spread_of(const cluster::ClusterMap& map, uint32_t partition) {
+  std::map<std::string, int> counts;
+  for (const auto id : holders(map, partition)) {
+    const auto& zone = find_node(map, id)->zone();
+    ++counts[zone.empty() ? std::to_string(id) : zone];
+  }
+  std::multiset<int> out;
+  for (const auto& [zone, count] : counts)
+    out.insert(count);
+  return out;
 }
 
 } // namespace touchline::testing
