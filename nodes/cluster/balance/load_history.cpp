@@ -8,18 +8,25 @@
 
 namespace touchline::cluster {
 
-void load_history::note_map(const ClusterMap& map, int64_t now_ms) {
+std::vector<uint32_t> load_history::note_map(const ClusterMap& map, int64_t now_ms,
+                                             int64_t time_ms) {
   tracked_.resize(static_cast<size_t>(map.placement_size()));
+  std::vector<uint32_t> moved;
   for (uint32_t i = 0; i < tracked_.size(); ++i) {
     auto& partition = tracked_[i];
     const auto* move = load_move_of(map, i);
-    // Not `LoadMove.time_ms`, which came from a clock that may have been wrong.
-    if (!move)
+    if (!move) {
       partition.rests_until_ms = 0;
-    else if (std::exchange(partition.moved_in_version, move->map_version()) != move->map_version())
-      partition.rests_until_ms = now_ms + load_move_rest_ms;
+    } else if (partition.moved_in_version != move->map_version()) {
+      partition.moved_in_version = move->map_version();
+      // A wrong clock can shorten the rest, but not extend it.
+      const auto age_ms = std::clamp<int64_t>(time_ms - move->time_ms(), 0, load_move_rest_ms);
+      partition.rests_until_ms = now_ms + load_move_rest_ms - age_ms;
+      moved.push_back(i);
+    }
   }
   restart(now_ms);
+  return moved;
 }
 
 void load_history::restart(int64_t now_ms) {

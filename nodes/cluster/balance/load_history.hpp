@@ -41,7 +41,8 @@ struct load_sample {
 class load_history {
 public:
   /// Every node calls it with each new map, so that a new controller knows the recent moves.
-  void note_map(const ClusterMap& map, int64_t now_ms);
+  /// `time_ms` is the time since 1970. Returns the partitions whose moves are new to this node.
+  std::vector<uint32_t> note_map(const ClusterMap& map, int64_t now_ms, int64_t time_ms);
 
   /// Forgets all samples, and starts the next one now.
   void restart(int64_t now_ms);

@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <ranges>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -15,11 +16,10 @@ namespace touchline::cluster {
 
 namespace {
 
-/// The share of a node's load by which all moves together must lower the peak, and each of them.
+/// The share of a node's load by which a plan must lower the peak.
 constexpr double least_relief = 0.2;
-constexpr double least_step = 0.02;
-/// A copy must help twice as much as a change of leader to be preferred to it.
-constexpr double copy_discount = 0.5;
+/// A plan ends with the steps that help less than this share of its first one.
+constexpr double least_step = 0.1;
 
 /// The two are balanced separately. Each is then even when the partitions are equally busy, and
 /// neither needs an exchange rate to the other.
@@ -50,13 +50,47 @@ load_sample summary_of(const std::deque<load_sample>& samples) {
     for (auto [sum, x] : std::views::zip(out.partitions, sample.partitions)) {
       sum.load += x.load / count;
       sum.records += x.records / count;
-      sum.is_settled = sum.is_settled && x.is_settled;
+      sum.is_settled = sum.is_settled && x.is_settled && x.leader == sum.leader;
     }
     std::erase_if(out.fit, [&sample](uint32_t node) { return !sample.fit.contains(node); });
     out.lacking_space.insert(sample.lacking_space.begin(), sample.lacking_space.end());
   }
   return out;
 }
+
+/// What the moves away from one node would have done in one sample.
+class relief_trial {
+public:
+  relief_trial(const load_sample& sample, work_kind kind, node_loads loads, uint32_t from)
+    : sample_{sample},
+      kind_{kind},
+      loads_{std::move(loads)},
+      before_{loads_.at(from)},
+      left_{before_} {}
+
+  double load_before() const { return before_; }
+
+  /// With one more move: by which share the busiest of the node and its receivers is below that.
+  double relief_with(const planned_move& move) const {
+    const auto weight = weight_of(sample_, move.partition, kind_);
+    return 1
+           - (std::max({left_ - weight, loads_.at(move.to) + weight, busiest_receiver_}) / before_);
+  }
+
+  void add(const planned_move& move) {
+    const auto weight = weight_of(sample_, move.partition, kind_);
+    left_ -= weight;
+    busiest_receiver_ = std::max(busiest_receiver_, loads_.at(move.to) += weight);
+  }
+
+private:
+  const load_sample& sample_;
+  work_kind kind_;
+  node_loads loads_;
+  double before_;
+  double left_;
+  double busiest_receiver_ = 0;
+};
 
 /// Plans one change of the map.
 class load_planner {
@@ -77,15 +111,12 @@ private:
   }
 
   node_loads loads_in(const load_sample& sample, work_kind kind) const;
-  bool is_always_above(uint32_t node, work_kind kind, double load) const;
   bool keeps_zones(const Placement& now, uint32_t leaving, uint32_t coming) const;
   uint32_t replica_to_replace(const Placement& now, uint32_t coming,
                               const node_loads& stored) const;
   std::vector<planned_move> possible_moves(uint32_t from, work_kind kind, bool may_copy) const;
-  std::vector<planned_move> plan_relief(uint32_t from, work_kind kind) const;
-  bool relieves(const std::vector<planned_move>& plan, uint32_t from, work_kind kind,
-                const load_sample& sample) const;
-  void apply(const planned_move& move, uint32_t from, work_kind kind);
+  std::vector<planned_move> plan_relief(uint32_t from, work_kind kind, bool may_copy) const;
+  void apply(const planned_move& move, uint32_t from, work_kind kind, const node_loads& measured);
 
   ClusterMap map_;
   const load_situation& situation_;
@@ -109,7 +140,7 @@ load_planner::load_planner(ClusterMap map, const load_situation& situation)
     if (summary_.fit.contains(node.id()))
       receivers.insert(node.id());
     else
-      // A cluster that has a node down or lagging must not spend its strength on copies.
+      // A copy would slow down the node that is catching up, or the one that stands in for it.
       may_copy_ = false;
   }
   summary_.fit = std::move(receivers);
@@ -118,12 +149,12 @@ load_planner::load_planner(ClusterMap map, const load_situation& situation)
     const auto& wanted = placement(i);
     const auto first = wanted.node().empty() ? 0 : wanted.node(0);
     may_copy_ = may_copy_ && seen.is_settled;
-    if (seen.is_settled && seen.leader == first && wanted.pinned() == 0
-        && !situation.resting.contains(i))
-      movable_.insert(i);
-    // It is about to take over, unless it leads already.
-    if (summary_.fit.contains(first))
+    // Otherwise the leader stands in for a node that is down or in trouble.
+    const auto is_taking_over = seen.leader != first && summary_.fit.contains(first);
+    if (is_taking_over)
       seen.leader = first;
+    else if (seen.is_settled && wanted.pinned() == 0 && !situation.resting.contains(i))
+      movable_.insert(i);
   }
 }
 
@@ -138,12 +169,6 @@ node_loads load_planner::loads_in(const load_sample& sample, work_kind kind) con
       for (const auto node : placement(i).node())
         out[node] += weight_of(sample, i, kind);
   return out;
-}
-
-bool load_planner::is_always_above(uint32_t node, work_kind kind, double load) const {
-  return std::ranges::all_of(situation_.samples, [&](const load_sample& sample) {
-    return loads_in(sample, kind)[node] >= load;
-  });
 }
 
 /// A replica stays in its zone, or goes to one that has none. It never leaves the leader zone.
@@ -171,11 +196,12 @@ std::vector<planned_move> load_planner::possible_moves(uint32_t from, work_kind 
   std::vector<planned_move> out;
   for (const auto i : movable_) {
     const auto& now = placement(i);
-    if (!std::ranges::contains(now.node(), from) || (now.node(0) == from) != moves_leader)
+    if (!std::ranges::contains(now.node(), from)
+        || (summary_.partitions[i].leader == from) != moves_leader)
       continue;
+    const auto needs_leader_zone = moves_leader && zones_.is_in_leader_zone(now.node(0));
     for (const auto to : summary_.fit) {
-      if (to == from
-          || (moves_leader && zones_.is_in_leader_zone(from) && !zones_.is_in_leader_zone(to)))
+      if (to == from || (needs_leader_zone && !zones_.is_in_leader_zone(to)))
         continue;
       if (std::ranges::contains(now.node(), to)) {
         if (moves_leader)
@@ -190,55 +216,49 @@ std::vector<planned_move> load_planner::possible_moves(uint32_t from, work_kind 
   return out;
 }
 
-/// Greedy: each step is the one that lowers most the peak of `from` and the nodes that receive.
-std::vector<planned_move> load_planner::plan_relief(uint32_t from, work_kind kind) const {
-  const double threshold = situation_.threshold;
-  if (!is_always_above(from, kind, threshold))
-    return {};
-  auto left = possible_moves(
-    from, kind, may_copy_ && is_always_above(from, kind, threshold * copy_threshold_factor));
-  auto loads = loads_in(summary_, kind);
-  const auto least_gain = least_step * loads[from];
-  double busiest_receiver = 0;
-  const auto gain_of = [&](const planned_move& x) {
-    const auto weight = weight_of(summary_, x.partition, kind);
-    return loads[from] - std::max({loads[from] - weight, loads[x.to] + weight, busiest_receiver});
+/// Greedy: each step is the one that helps most in its worst sample. Empty unless all steps
+/// together help enough. There can be more of them than one change of the map may make.
+std::vector<planned_move> load_planner::plan_relief(uint32_t from, work_kind kind,
+                                                    bool may_copy) const {
+  const auto threshold = 1.0 * situation_.threshold * (may_copy ? copy_threshold_factor : 1);
+  std::vector<relief_trial> trials;
+  for (const auto& sample : situation_.samples)
+    if (trials.emplace_back(sample, kind, loads_in(sample, kind), from).load_before() < threshold)
+      return {};
+  const auto relief_with = [&trials](const planned_move& move) {
+    return std::ranges::min(trials | std::views::transform([&move](const relief_trial& x) {
+                              return x.relief_with(move);
+                            }));
   };
+  auto loads = loads_in(summary_, kind);
+  auto left = possible_moves(from, kind, may_copy);
   std::vector<planned_move> plan;
-  while (moves_ + plan.size() < max_load_moves && !left.empty()) {
+  double relief = 0;
+  double least_gain = 0;
+  while (!left.empty()) {
     const auto best = std::ranges::max(left, {}, [&](const planned_move& x) {
-      return std::pair{gain_of(x) * (x.replaced == 0 ? 1 : copy_discount), -loads[x.to]};
+      return std::tuple{relief_with(x), x.replaced == 0, -loads[x.to]};
     });
-    if (gain_of(best) < least_gain)
+    const auto gain = relief_with(best) - relief;
+    if (gain <= least_gain)
       break;
-    const auto weight = weight_of(summary_, best.partition, kind);
-    loads[from] -= weight;
-    loads[best.to] += weight;
-    busiest_receiver = std::max(busiest_receiver, loads[best.to]);
+    if (plan.empty())
+      least_gain = least_step * gain;
+    relief += gain;
     plan.push_back(best);
-    std::erase_if(left, [&best](const planned_move& x) {
-      return x.partition == best.partition || (x.replaced != 0 && best.replaced != 0);
-    });
+    for (auto& trial : trials)
+      trial.add(best);
+    loads[best.to] += weight_of(summary_, best.partition, kind);
+    std::erase_if(left, [&best](const planned_move& x) { return x.partition == best.partition; });
   }
+  if (relief < least_relief)
+    plan.clear();
   return plan;
 }
 
-bool load_planner::relieves(const std::vector<planned_move>& plan, uint32_t from, work_kind kind,
-                            const load_sample& sample) const {
-  auto loads = loads_in(sample, kind);
-  const auto allowed = (1 - least_relief) * loads[from];
-  for (const auto& move : plan) {
-    loads[from] -= weight_of(sample, move.partition, kind);
-    loads[move.to] += weight_of(sample, move.partition, kind);
-  }
-  return loads[from] <= allowed && std::ranges::all_of(plan, [&](const planned_move& x) {
-           return loads[x.to] <= allowed;
-         });
-}
-
-void load_planner::apply(const planned_move& move, uint32_t from, work_kind kind) {
+void load_planner::apply(const planned_move& move, uint32_t from, work_kind kind,
+                         const node_loads& measured) {
   const auto rounded = [](double x) { return static_cast<uint64_t>(std::llround(x)); };
-  auto loads = loads_in(summary_, kind);
   auto& changed = *map_.mutable_placement(static_cast<int>(move.partition));
   auto& note = *changed.mutable_load_move();
   note.set_map_version(map_.version() + 1);
@@ -247,8 +267,8 @@ void load_planner::apply(const planned_move& move, uint32_t from, work_kind kind
   note.set_from(from);
   note.set_to(move.to);
   note.set_replaced(move.replaced);
-  note.set_from_load(rounded(loads[from]));
-  note.set_to_load(rounded(loads[move.to]));
+  note.set_from_load(rounded(measured.at(from)));
+  note.set_to_load(rounded(measured.at(move.to)));
   note.set_partition_load(rounded(weight_of(summary_, move.partition, kind)));
   auto& nodes = *changed.mutable_node();
   std::ranges::replace(nodes, move.replaced, move.to);
@@ -266,12 +286,14 @@ void load_planner::balance(work_kind kind) {
   auto nodes = loads | std::views::keys | std::ranges::to<std::vector>();
   std::ranges::stable_sort(nodes, std::greater{}, [&loads](uint32_t id) { return loads.at(id); });
   for (const auto from : nodes) {
-    const auto plan = plan_relief(from, kind);
-    if (std::ranges::all_of(situation_.samples, [&](const load_sample& sample) {
-          return relieves(plan, from, kind, sample);
-        }))
-      for (const auto& move : plan)
-        apply(move, from, kind);
+    auto plan = plan_relief(from, kind, false);
+    if (plan.empty() && may_copy_)
+      plan = plan_relief(from, kind, true);
+    for (const auto& move : plan) {
+      if (moves_ == max_load_moves || (move.replaced != 0 && !may_copy_))
+        break;
+      apply(move, from, kind, loads);
+    }
   }
 }
 

@@ -23,14 +23,14 @@ struct load_situation {
   const std::deque<load_sample>& samples;
   /// See `load_history::resting`.
   std::set<uint32_t> resting;
-  /// A node with less load than this keeps what it has.
+  /// A node with less load than this keeps what it has. Not 0.
   uint32_t threshold = 0;
   /// For `LoadMove.time_ms`.
   int64_t time_ms = 0;
 };
 
-/// The next version of the map, if moves would relieve a node by a fifth in every sample, without
-/// making another node busier than that. Leaders are balanced by their load, and then followers'
+/// The next version of the map, if moves would leave a node, and those that take its work, with at
+/// most 80 % of its load in every sample. Leaders are balanced by their load, and then followers'
 /// replicas by their records. Pinned partitions stay, and zones are kept. Nothing moves before an
 /// upgrade from 0.4.0 is finished.
 std::optional<ClusterMap> with_load_moves(const ClusterMap& map, const load_situation& situation);

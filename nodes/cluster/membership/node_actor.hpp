@@ -158,7 +158,7 @@ private:
   bool is_changing_map() const;
   caf::result<Reply> change_map(tl::expected<ClusterMap, refusal> next);
   void keep_schema();
-  void answer_wishes();
+  void answer_wishes(bool gives_up = false);
 
   // -- node_replicas.cpp --------------------------------------------------------------------------
 
@@ -179,6 +179,7 @@ private:
 
   LoadReport report_load() const;
   void balance_load();
+  void note_load_moves();
 
   // -- node_queries.cpp ---------------------------------------------------------------------------
 
@@ -237,6 +238,7 @@ private:
   };
   std::optional<founding> founding_;
   uint64_t proposed_version_ = 0;
+  uint64_t proposed_term_ = 0;
   int64_t proposed_ms_ = 0;
   std::vector<waiting_wish> wishes_;
   uint8_t generation_ = 0;

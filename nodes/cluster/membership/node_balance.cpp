@@ -51,19 +51,24 @@ void node_actor::balance_load() {
     return;
   }
   loads_.hear(environment_->self.id(), report_load());
-  if (!loads_.advance(now) || is_changing_map())
+  if (!loads_.advance(now))
     return;
   auto next
     = with_load_moves(map_, {loads_.samples(), loads_.resting(now),
                              *environment_->balance_threshold, environment_->time->now_ms()});
-  if (!next)
+  if (next)
+    change_map(std::move(*next));
+}
+
+void node_actor::note_load_moves() {
+  const auto moved = loads_.note_map(map_, now_ms(), environment_->time->now_ms());
+  if (map_.version() != proposed_version_)
     return;
-  for (uint32_t i = 0; i < environment_->partitions; ++i)
-    if (const auto* move = load_move_of(*next, i); move && move->map_version() == next->version()) {
-      spdlog::info("{}, because {}", move_text(i, *move), reason_text(*move));
-      ++load_moves_;
-    }
-  change_map(std::move(*next));
+  for (const auto partition : moved) {
+    const auto& move = *load_move_of(map_, partition);
+    spdlog::info("{}, because {}", move_text(partition, move), reason_text(move));
+    ++load_moves_;
+  }
 }
 
 } // namespace touchline::cluster

@@ -15,6 +15,8 @@ namespace {
 
 /// Before a change of the map that was proposed and did not happen is proposed again.
 constexpr int64_t proposal_patience_ms = 3'000;
+/// The same without an election since. The proposal is then only slow, and not lost.
+constexpr int64_t slow_proposal_timeout_ms = 60'000;
 
 Reply reply_to_change(const ClusterMap& map) {
   Reply reply;
@@ -80,7 +82,9 @@ bool node_actor::is_gone(uint32_t node, uint32_t incarnation) const {
 }
 
 bool node_actor::is_changing_map() const {
-  return proposed_version_ > map_.version() && now_ms() - proposed_ms_ < proposal_patience_ms;
+  const auto timeout_ms
+    = leaders_[0].term == proposed_term_ ? slow_proposal_timeout_ms : proposal_patience_ms;
+  return proposed_version_ > map_.version() && now_ms() - proposed_ms_ < timeout_ms;
 }
 
 /// One change at a time: the next one begins when the one before is in the map.
@@ -94,11 +98,16 @@ caf::result<Reply> node_actor::change_map(tl::expected<ClusterMap, refusal> next
   auto replica = environment_->replicas->at(0);
   if (!replica)
     return failed(UNAVAILABLE, "This node is no longer the leader of partition 0. Try again.");
+  // An overdue proposal may still commit, and this one would then replace it. So it must not be
+  // confirmed any more, and the two need different versions.
+  answer_wishes(true);
+  next->set_version(std::max(next->version(), proposed_version_ + 1));
   if (environment_->keeps_schema)
     update_schema(*next, revisions_in_use(*next));
   storage::write_batch batch;
   batch.put_snapshot(map_address, next->version(), next->SerializeAsString());
   proposed_version_ = next->version();
+  proposed_term_ = leaders_[0].term;
   proposed_ms_ = now_ms();
   send(replica, map_proposal{batch.encode()});
   auto promise = make_response_promise();
@@ -121,12 +130,12 @@ void node_actor::keep_schema() {
   change_map(std::move(next));
 }
 
-void node_actor::answer_wishes() {
+void node_actor::answer_wishes(bool gives_up) {
   auto now = now_ms();
   for (auto at = wishes_.begin(); at != wishes_.end();) {
     if (at->version <= map_.version())
       at->promise.deliver(reply_to_change(map_));
-    else if (now > at->until_ms)
+    else if (gives_up || now > at->until_ms)
       at->promise.deliver(failed(
         UNAVAILABLE,
         "The change was not confirmed in time. Check whether it took effect before you retry."));

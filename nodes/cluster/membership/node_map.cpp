@@ -51,7 +51,7 @@ void node_actor::take_map(ClusterMap map) {
   if (!can_read_schema(map))
     return;
   map_ = std::move(map);
-  loads_.note_map(map_, now_ms());
+  note_load_moves();
   purge_.note_order(map_.purge().number());
   former_peers_.record(map_, environment_->self.id());
   environment_->connections->birth = map_.birth();

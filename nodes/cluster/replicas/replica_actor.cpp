@@ -822,7 +822,7 @@ void replica_actor::reconcile() {
       perform(core_->catch_up(step.server, now()));
       break;
     case member_move::hand_over:
-      hand_leadership(0);
+      hand_leadership(placement_.ready_leader(*core_));
       break;
   }
 }

@@ -52,16 +52,26 @@ member_step member_placement::next_step(const consensus::core& core) const {
   return next_member_step(view(core));
 }
 
+/// A member that has written nothing in this term may have a disk that hangs.
+bool member_placement::keeps_up(const consensus::core& core, consensus::server_id id) const {
+  return core.term_of(core.match_index(id)) == core.term() && is_connected(id)
+         && std::ranges::count(lag_.behind(), consensus::node_of(id)) == 0
+         && core.match_index(id) + options_.core.max_inflight_entries >= core.last_index();
+}
+
+uint32_t member_placement::ready_leader(const consensus::core& core) const {
+  const auto group = view(core);
+  const auto preferred = preferred_leader(group);
+  const auto node = consensus::node_of(preferred);
+  return successor_in(group, node) == preferred && keeps_up(core, preferred) ? node : 0;
+}
+
 std::optional<uint32_t> member_placement::due_leader(const consensus::core& core,
                                                      bool offers_snapshot, int64_t now_ms) {
   const auto preferred = preferred_leader(view(core));
   is_pin_new_ = is_pin_new_ && preferred != core.id();
-  // A member that is copying a snapshot would have to start again. A member that has written
-  // nothing in this term may have a disk that hangs.
-  if (preferred == core.id() || offers_snapshot
-      || core.term_of(core.match_index(preferred)) != core.term() || !is_connected(preferred)
-      || std::ranges::count(lag_.behind(), consensus::node_of(preferred)) > 0
-      || core.match_index(preferred) + options_.core.max_inflight_entries < core.last_index()) {
+  // A member that is copying a snapshot would have to start again.
+  if (preferred == core.id() || offers_snapshot || !keeps_up(core, preferred)) {
     preferred_seen_ms_ = now_ms;
     return std::nullopt;
   }

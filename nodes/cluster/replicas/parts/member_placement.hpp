@@ -52,6 +52,10 @@ public:
   std::optional<uint32_t> due_leader(const consensus::core& core, bool offers_snapshot,
                                      int64_t now_ms);
 
+  /// For a leader that has to leave the group: the preferred leader's node if that can take over
+  /// now, and otherwise 0.
+  uint32_t ready_leader(const consensus::core& core) const;
+
   /// The voter on `node`, or with 0 on any other node, that can take over from this leader.
   tl::expected<consensus::server_id, refusal> successor(const consensus::core& core,
                                                         uint32_t node) const;
@@ -61,6 +65,7 @@ public:
 
 private:
   bool is_connected(consensus::server_id id) const;
+  bool keeps_up(const consensus::core& core, consensus::server_id id) const;
   group_view view(const consensus::core& core) const;
 
   const replica_options& options_;

@@ -38,7 +38,7 @@ public:
 
   void take(ClusterMap next) {
     map = std::move(next);
-    history_.note_map(map, now_ms_);
+    history_.note_map(map, now_ms_, now_ms_);
   }
 
   void run(int64_t seconds) {
@@ -91,6 +91,13 @@ public:
       by_node[leader_of(i)] += load[i];
     return std::ranges::max(by_node | std::views::values);
   }
+
+  void restart_controller(int64_t clock_error_ms) {
+    history_ = {};
+    history_.note_map(map, now_ms_, now_ms_ + clock_error_ms);
+  }
+
+  std::set<uint32_t> resting() const { return history_.resting(now_ms_); }
 
   void restart_node(uint32_t node) { totals_.erase(node); }
 
@@ -238,8 +245,73 @@ BOOST_AUTO_TEST_CASE(many_warm_partitions_move_together) {
     cluster.load[partition] = 100;
   cluster.run(35);
   BOOST_TEST(cluster.moves.size() == max_load_moves);
+  for (const auto& [partition, times] : cluster.moves)
+    BOOST_TEST(load_move_of(cluster.map, partition)->from_load() > 1'400U);
   cluster.run(5 * one_minute_s);
   BOOST_TEST(cluster.busiest_load() <= 700);
+}
+
+BOOST_AUTO_TEST_CASE(a_plan_that_needs_several_changes_of_the_map_is_begun) {
+  reporting_cluster copying{"aabbcc", 3, 12, "a"};
+  reporting_cluster large{"--", 3, 256};
+  for (auto* cluster : {&copying, &large}) {
+    for (const auto partition : cluster->led_by(1))
+      cluster->load[partition] = hot_load;
+    const auto before = cluster->busiest_load();
+    cluster->run(5 * one_minute_s);
+    BOOST_TEST(cluster->busiest_load() < 0.7 * before);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_replica_is_copied_if_the_followers_are_too_busy_to_lead) {
+  reporting_cluster cluster{"----", 3, 5};
+  const std::vector<std::vector<uint32_t>> placements{
+    {1, 2, 3}, {1, 3, 2}, {2, 3, 4}, {3, 4, 2}, {4, 2, 3}};
+  for (auto [to, nodes] : std::views::zip(*cluster.map.mutable_placement(), placements))
+    to.mutable_node()->Assign(nodes.begin(), nodes.end());
+  cluster.load = {hot_load, hot_load, 1'300, 1'300, 900};
+  cluster.run(5 * one_minute_s);
+  BOOST_TEST(cluster.leader_of(0) + cluster.leader_of(1) == 1U + 4U);
+}
+
+BOOST_AUTO_TEST_CASE(leaders_that_stand_in_are_separated_too_but_not_during_a_short_restart) {
+  reporting_cluster cluster{"---"};
+  const auto own = cluster.led_by(1);
+  for (const auto partition : own) {
+    auto& nodes = *cluster.map.mutable_placement(static_cast<int>(partition))->mutable_node();
+    std::ranges::sort(nodes);
+    cluster.load[partition] = hot_load;
+  }
+  cluster.states[2].set_is_unfit(true);
+  cluster.states[3].set_is_unfit(true);
+  cluster.run(one_minute_s);
+  cluster.states[3].set_is_unfit(false);
+  cluster.run(15);
+  cluster.silent.insert(1);
+  cluster.run(20);
+  BOOST_TEST(cluster.moves.empty());
+  cluster.run(one_minute_s);
+  BOOST_TEST(cluster.busiest_load() == 2 * hot_load);
+
+  reporting_cluster zone_down{"abc", 3, 12, "a"};
+  zone_down.silent.insert(1);
+  std::ranges::fill(zone_down.load, hot_load);
+  zone_down.run(10 * one_minute_s);
+  BOOST_TEST(zone_down.moves.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_rest_continues_after_a_restart_and_no_clock_extends_it) {
+  auto cluster = balanced_cluster();
+  cluster.run(5 * one_minute_s);
+  cluster.restart_controller(0);
+  BOOST_TEST(cluster.resting().size() == 1U);
+  cluster.run(5 * one_minute_s);
+  BOOST_TEST(cluster.resting().empty());
+  cluster.restart_controller(0);
+  BOOST_TEST(cluster.resting().empty());
+  cluster.restart_controller(-1'000 * one_hour_s);
+  cluster.run(10 * one_minute_s);
+  BOOST_TEST(cluster.resting().empty());
 }
 
 BOOST_AUTO_TEST_CASE(a_load_that_chases_the_leaders_moves_each_once_in_ten_minutes) {

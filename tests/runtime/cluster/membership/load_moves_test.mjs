@@ -132,9 +132,11 @@ describe(`with TOUCHLINE_SIMULATOR_SEED=${seed}`, { skip: isSanitized && 'the si
   test('a leader takes its replica along within the leader zone', async t => {
     const nodes = [...'aabc'].map(x => `zone = "${x}"`);
     const cluster = await LoadedCluster.start(t, nodes, 'leader-zone = "a"', 1);
+    const terms = await cluster.terms();
     await cluster.load((await cluster.ledBy(1)).slice(0, 2), minuteMs);
     const [{ partition, leader, load_move: move }] = await cluster.moves();
     assert.deepEqual([leader, move.replaced, await cluster.votersOf(partition)], [2, 1, [2, 3, 4]]);
+    assert.equal((await cluster.terms())[partition][1], terms[partition][1] + 1, 'no other zone has led in between');
     assert.match(await cluster.shell('partitions'), /to node 2, which took over node 1's replica/u);
     await cluster.shell('drain 2');
     await cluster.sim.eventually(async () => (await cluster.ledBy(1)).length === 6, 'node 1 leads everything');

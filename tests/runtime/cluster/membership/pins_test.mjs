@@ -157,6 +157,30 @@ describe(`with TOUCHLINE_SIMULATOR_SEED=${seed}`, { skip: isSanitized && 'the si
     assert.equal(zones[(await cluster.settles(undefined)) - 1], 'a');
   });
 
+  test('a change that is slow to commit does not take the place of a later one', async t => {
+    const cluster = await PinnedCluster.start(t, ['', '', ''], 'election-timeout = 20s\nconnection-timeout = 60s');
+    const [controller] = await cluster.leaders();
+    const others = cluster.ids.filter(id => id !== controller);
+    const delay = delayMs => others.forEach(id => cluster.sim.setLink(controller, id, { delayMs }));
+    // The operator's rights are read from this entity, which must answer in time.
+    await cluster.shell(`pin audit/cluster ${others[0]}`);
+    const free = (await cluster.json('partitions')).filter(x => x.partition > 0 && !x.pin).map(x => x.partition);
+    cluster.setBroken(operatorHost, controller, true);
+    const transfer = i => cluster.attempt('partitions', 'transfer', free[i], others[0]);
+    delay(4500);
+    const first = transfer(0);
+    await cluster.sim.pause(3500);
+    const answers = await Promise.all([first, transfer(1)]);
+    delay(0);
+    cluster.setBroken(operatorHost, controller, false);
+    await cluster.sim.pause(4 * steadyMs);
+    const partitions = await cluster.json('partitions');
+    assert.equal(answers[0].status, 0, answers[0].errors);
+    for (const [i, { status, errors }] of answers.entries())
+      if (status === 0) assert.equal(partitions[free[i]].pin?.node, others[0]);
+      else assert.match(errors, /Another cluster change is in progress/u);
+  });
+
   test('a pin that cannot work is refused and changes nothing', async t => {
     const cluster = await PinnedCluster.start(t, ['', '', '', '', 'roles = ["front"]']);
     await cluster.shell('drain 4');
