@@ -30,7 +30,8 @@ public:
   explicit reporting_cluster(std::string_view zones, uint32_t replicas = 3,
                              uint32_t partitions = 12, const std::string& leader_zone = {})
     : load(partitions),
-      records(partitions) {
+      records(partitions),
+      random{partitions} {
     auto first = zoned_map(zones, replicas, partitions, leader_zone);
     first.set_runtime_revision(current_runtime_revision);
     take(std::move(first));
@@ -112,7 +113,7 @@ public:
   /// The seconds at which each partition has moved.
   std::map<uint32_t, std::vector<int64_t>> moves;
   size_t copies = 0;
-  std::mt19937 random{1};
+  std::mt19937 random;
 
 private:
   /// Up to half more or less than the mean.
@@ -141,7 +142,7 @@ private:
       const auto* move = load_move_of(*next, i);
       const auto is_new = move && move->map_version() == next->version();
       BOOST_TEST_REQUIRE(is_new == (holders(*next, i) != nodes_of(i)));
-      if (!is_new)
+      if (!move || !is_new)
         continue;
       BOOST_TEST_REQUIRE((spread_of(*next, i) == spread_of(map, i)));
       const auto is_copied = !std::ranges::is_permutation(holders(*next, i), nodes_of(i));
