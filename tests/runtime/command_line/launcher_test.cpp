@@ -77,7 +77,9 @@ const std::string wait_for_signal = "sleep 1000 & sleeper=$!; wait; ";
 
 /// True when no process has this id, or it has ended and only its parent has not looked.
 bool is_gone(const std::string& pid) {
-  auto status = read_file("/proc/" + pid + "/stat");
+  // Unlike `read_file`, this does not throw if the process goes between opening and reading.
+  std::string status;
+  std::getline(std::ifstream{"/proc/" + pid + "/stat"}, status);
   return status.empty() || status.find(") Z ") != std::string::npos;
 }
 
