@@ -96,8 +96,8 @@ private:
   /// Nothing when no answer comes in time.
   template <class Answer, class Question>
   std::future<std::optional<Answer>> request(Question question,
-                                             std::chrono::milliseconds patience) const {
-    return future_request<Answer>(system_, client_, std::move(question), patience);
+                                             std::chrono::milliseconds timeout) const {
+    return future_request<Answer>(system_, client_, std::move(question), timeout);
   }
 
   /// Nothing as well when nobody wants the answer any more.

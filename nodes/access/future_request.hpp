@@ -1,4 +1,4 @@
-// Asks an actor from a thread that is none.
+// Asks an actor from code that does not run in an actor.
 #pragma once
 
 #include <caf/actor_system.hpp>

@@ -92,6 +92,11 @@ std::string time_text(int64_t ms) {
   return text;
 }
 
+std::string second_text(int64_t ms) {
+  const auto text = time_text(ms);
+  return text.substr(0, text.find('.'));
+}
+
 void print_flow_story(std::ostream& out, const flow_story& story, int64_t now_ms) {
   const auto& [summary, steps] = story;
   print_heading(out, summary, now_ms);

@@ -151,9 +151,8 @@ std::string load_move_notes(const nodes::replicas_by_partition& partitions) {
   for (const auto& [partition, replicas] : partitions)
     if (const auto newest = nodes::summary_of(replicas).newest; newest.has_load_move()) {
       const auto& move = newest.load_move();
-      const auto time = nodes::time_text(move.time_ms());
       by_version[move.map_version()]
-        += fmt::format("At {} UTC, {}, because {}.\n", time.substr(0, time.find('.')),
+        += fmt::format("At {} UTC, {}, because {}.\n", nodes::second_text(move.time_ms()),
                        cluster::move_text(partition, move), cluster::reason_text(move));
     }
   std::string out;

@@ -40,7 +40,8 @@ double weight_of(const load_sample& sample, uint32_t partition, work_kind kind) 
   return kind == work_kind::leading ? x.load : x.records;
 }
 
-/// The mean loads, the last leaders, and only what was well in every sample.
+/// The mean loads and the last leaders. Nodes are fit, and partitions settled, only if they were so
+/// in every sample.
 load_sample summary_of(const std::deque<load_sample>& samples) {
   auto out = samples.back();
   for (auto& partition : out.partitions)
@@ -70,7 +71,8 @@ public:
 
   double load_before() const { return before_; }
 
-  /// With one more move: by which share the busiest of the node and its receivers is below that.
+  /// The share of `load_before` by which the node and all its receivers are below it, if this move
+  /// is added.
   double relief_with(const planned_move& move) const {
     const auto weight = weight_of(sample_, move.partition, kind_);
     return 1
@@ -149,7 +151,7 @@ load_planner::load_planner(ClusterMap map, const load_situation& situation)
     const auto& wanted = placement(i);
     const auto first = wanted.node().empty() ? 0 : wanted.node(0);
     may_copy_ = may_copy_ && seen.is_settled;
-    // Otherwise the leader stands in for a node that is down or in trouble.
+    // If the preferred node is not fit, the present leader stands in for it, and can be moved.
     const auto is_taking_over = seen.leader != first && summary_.fit.contains(first);
     if (is_taking_over)
       seen.leader = first;

@@ -35,12 +35,6 @@ sandbox_shell& sandbox_of(const session& with) {
   return dynamic_cast<sandbox_shell&>(*with.options().simulation);
 }
 
-/// Without the fraction of a second.
-std::string second_text(int64_t ms) {
-  const auto text = nodes::time_text(ms);
-  return text.substr(0, text.find('.'));
-}
-
 /// Runs a command on the cluster's thread.
 template <report (*Job)(sandbox_cluster&, const invocation&)>
 outcome inside(session& with, const invocation& how) {
@@ -78,7 +72,7 @@ report list_processes(sandbox_cluster& x, const invocation&) {
   const auto now_ms = x.nodes().hosts().now_ms();
   report out{{{"time_ms", now_ms}, {"nodes", json::array()}},
              text_table{{{"Node"}, {"Process"}, {"Program"}}, {}},
-             "The time in the sandbox is " + second_text(now_ms) + " UTC.\n"};
+             "The time in the sandbox is " + nodes::second_text(now_ms) + " UTC.\n"};
   for (const auto node : x.nodes().members()) {
     const auto status = x.nodes().exit_status(node);
     const auto program = x.nodes().program(node).string();
@@ -184,14 +178,14 @@ report skip_time(sandbox_cluster& x, const invocation& how) {
   if (*ms <= 0 || *ms > max_skip_days * ms_per_day)
     throw std::runtime_error{
       fmt::format("Time can only move forward, by up to {} days at once. It is {} UTC.",
-                  max_skip_days, second_text(hosts.now_ms()))};
+                  max_skip_days, nodes::second_text(hosts.now_ms()))};
   // The world wakes the nodes 24 times in each part, so that daily work is done every day.
   constexpr int64_t part_ms = 24 * ms_per_day;
   constexpr int64_t us_per_ms = 1'000;
   for (const auto end_ms = hosts.now_ms() + *ms;
        hosts.now_ms() < end_ms && !shell::interruption::noted();)
     x.nodes().skip(std::min(end_ms - hosts.now_ms(), part_ms) * us_per_ms);
-  return sentence("The time in the sandbox is now " + second_text(hosts.now_ms()) + " UTC.",
+  return sentence("The time in the sandbox is now " + nodes::second_text(hosts.now_ms()) + " UTC.",
                   {{"time_ms", hosts.now_ms()}});
 }
 
@@ -204,8 +198,9 @@ void add_row(report& to, const listed_effect& x) {
                                 {"to", x.to},
                                 {"count", x.count},
                                 {"subject", x.subject}});
-  to.table->rows.push_back({x.number == 0 ? "-" : std::to_string(x.number), second_text(x.time_ms),
-                            x.kind, x.to, std::to_string(x.count), x.subject});
+  to.table->rows.push_back({x.number == 0 ? "-" : std::to_string(x.number),
+                            nodes::second_text(x.time_ms), x.kind, x.to, std::to_string(x.count),
+                            x.subject});
 }
 
 report list_attempts(sandbox_cluster& x, const invocation& how) {
@@ -259,8 +254,8 @@ report show_email(sandbox_cluster& x, const invocation& how) {
                              + ". `sandbox effects` lists their numbers."};
   return {{{"to", at->to}, {"time_ms", at->time_ms}, {"subject", at->subject}, {"text", at->text}},
           {},
-          fmt::format("To: {}\nDate: {} UTC\nSubject: {}\n\n{}", at->to, second_text(at->time_ms),
-                      at->subject, at->text)};
+          fmt::format("To: {}\nDate: {} UTC\nSubject: {}\n\n{}", at->to,
+                      nodes::second_text(at->time_ms), at->subject, at->text)};
 }
 
 // -- the table ------------------------------------------------------------------------------------

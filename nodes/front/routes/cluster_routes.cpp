@@ -76,13 +76,17 @@ json nodes_schema() {
     {"not_reached", "leader_zone", "zone_warnings"});
 }
 
+json object_or_null(const char* description, json object) {
+  object["type"] = json::array({"object", "null"});
+  return with_description(description, std::move(object));
+}
+
 json pin_schema() {
   auto pin = object_of({{"node", number("The node that an operator has chosen as the leader.")},
                         {"state", text("Either held, or a word for why it is yielding.")},
                         {"yielding", flag("True while that node cannot lead.")},
                         {"reason", or_null("string", "Why it is yielding, or null.")}});
-  pin["type"] = json::array({"object", "null"});
-  return with_description("The partition's pin, or null if it has none.", std::move(pin));
+  return object_or_null("The partition's pin, or null if it has none.", std::move(pin));
 }
 
 json load_move_schema() {
@@ -96,9 +100,8 @@ json load_move_schema() {
      {"to_load", number("The same for the node that took the work.")},
      {"partition_load", number("The partition's part of from_load.")},
      {"reason", text("Why it moved.")}});
-  move["type"] = json::array({"object", "null"});
-  return with_description("The move by load that placed the partition, or null if none did.",
-                          std::move(move));
+  return object_or_null("The move by load that placed the partition, or null if none did.",
+                        std::move(move));
 }
 
 json partitions_schema() {
